@@ -3097,7 +3097,7 @@ components:
           text: {type: string}
           start: {type: string, format: date-time}
           end: {type: string, format: date-time}
-          away: {type: boolean, description: Whether it overlaps an absence.}
+          away: {type: boolean, description: "Whether the person is away for it, or for part of a step."}
           swap: {type: [string, 'null'], description: The id of an open request for cover.}
     PersonsDuties:
       type: object
@@ -3107,6 +3107,9 @@ components:
         name: {type: string}
         zone: {type: string}
         duties: {$ref: '#/components/schemas/Duties'}
+        needs_cover:
+          description: The shifts and backup duties that the person leaves to others while away.
+          $ref: '#/components/schemas/Duties'
         away:
           type: array
           items:
@@ -3354,6 +3357,16 @@ components:
               end: {type: string, format: date-time}
               away: {type: boolean, description: It belongs to the absence with that id.}
               taken_by: {type: [string, 'null']}
+              duties:
+                description: The first 10 that a colleague would take, within 100 days.
+                type: array
+                items:
+                  type: object
+                  required: [kind, start, end]
+                  properties:
+                    kind: {enum: [shift, backup]}
+                    start: {type: string, format: date-time}
+                    end: {type: string, format: date-time}
         people: {type: array, items: {type: string}}
         names: {$ref: '#/components/schemas/Names'}
         may_override: {type: boolean}
@@ -3860,6 +3873,12 @@ components:
         more_effects: {type: integer}
         shared_with:
           description: Those warnings that are about a manager's change to what other teams use.
+          type: array
+          items: {type: string}
+        on_call_changes:
+          description: >-
+            Those warnings that are about who is on call now. Each has the entry of `edits` that
+            keeps the running turn, if there is one.
           type: array
           items: {type: string}
         unpageable:

@@ -95,7 +95,7 @@ crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
   constexpr std::size_t kChangeBytesMax = 512 << 10;
   std::ranges::stable_sort(planned, {}, arrival_rank);
   std::ranges::move(people_moved_by(context, planned), std::back_inserter(renames));
-  auto deltas = deltas_for_people(context, request, author, planned);
+  auto deltas = accompanying_deltas(context, request, author, planned);
   if (!deltas) return deltas.error();
   for (const PlannedChange& one : planned) {
     auto delta = planned_delta(context, request, author, one, renames);

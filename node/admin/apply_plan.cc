@@ -14,6 +14,7 @@
 #include "slack/domain/changes/dependents.h"
 #include "slack/domain/changes/key_table.h"
 #include "slack/domain/changes/mistakes.h"
+#include "slack/domain/changes/running_turn.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 
@@ -200,6 +201,8 @@ crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPre
     after.concerned = plan.proposal->new_values.concerned;
     if (const auto admitted = admit_references(*plan.proposal); !admitted) return admitted;
     std::ranges::move(reference_warnings(*plan.proposal), std::back_inserter(plan.warnings));
+    plan.on_call_changes = on_call_changes(*plan.proposal);
+    plan.warnings.append_range(plan.on_call_changes);
   }
   crdt::Result<void> result;
   for (const slack::SharedKey& shared : apply_sections()) {

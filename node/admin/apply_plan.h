@@ -32,8 +32,9 @@ struct ApplyPlan {
   std::vector<PlannedChange> changes;
   std::vector<std::string> kept;  // The paths of stored keys that the file's sections do not list.
   std::vector<std::string> warnings;
-  std::vector<std::string> overwrites;   // The warnings about edits in the console.
-  std::vector<std::string> shared_with;  // Those about other teams that use an entry.
+  std::vector<std::string> overwrites;       // The warnings about edits in the console.
+  std::vector<std::string> shared_with;      // Those about other teams that use an entry.
+  std::vector<std::string> on_call_changes;  // Those about who is on call now.
   std::vector<slack::oncall::TeamNews> news;
   std::string refusal;  // If not empty, why the cluster cannot use the values now.
   // Set if there is a peer and no refusal. It is valid as long as the PeerView and `stored`.

@@ -148,6 +148,7 @@ nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
           {"kept", plan.kept},
           {"warnings", plan.warnings},
           {"overwrites", plan.overwrites},
+          {"on_call_changes", plan.on_call_changes},
           {"unpageable", unpageable},
           {"shared_with", plan.shared_with},
           {"effects", effects},
@@ -160,7 +161,7 @@ std::vector<std::string> risks_of(const nlohmann::json& plan) {
     if (slack::true_at(effect, "silences") || slack::string_at(effect, "kind") == "published")
       risks.push_back(slack::string_at(effect, "message"));
   }
-  for (const char* list : {"unpageable", "overwrites"}) {
+  for (const char* list : {"on_call_changes", "unpageable", "overwrites"}) {
     for (const nlohmann::json& text : slack::child(plan, list))
       risks.push_back(text.get<std::string>());
   }

@@ -147,9 +147,9 @@ void change_config(AdminContext& context, const AdminRequest& request,
   const slack::AuditEvent event{value ? "config.set" : "config.delete", request.rest};
   auto delta = config_delta(context, request, request.token.name, request.rest, *document, value);
   auto deltas =
-      deltas_for_people(context, request, request.token.name,
-                        {{.key = request.rest,
-                          .after = slack::parse_json(value.value_or("null")).value_or(nullptr)}});
+      accompanying_deltas(context, request, request.token.name,
+                          {{.key = request.rest,
+                            .after = slack::parse_json(value.value_or("null")).value_or(nullptr)}});
   if (!deltas) return refuse(context, request, 503, deltas.error().message);
   deltas->push_back(std::move(delta));
   const auto applied = apply_audited(context, request, {*std::move(deltas), {}}, event);

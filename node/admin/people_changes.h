@@ -1,4 +1,5 @@
-// Ends people's sign-ins and contacts in the same transaction as the change of their entries.
+// What is stored in the same transaction as a change of entries: the end of people's sign-ins and
+// contacts, and the shifts that have passed.
 #pragma once
 
 #include <string>
@@ -10,7 +11,7 @@
 namespace node {
 
 // Call it before the changes are stored.
-[[nodiscard]] crdt::Result<std::vector<crdt::DocumentDelta>> deltas_for_people(
+[[nodiscard]] crdt::Result<std::vector<crdt::DocumentDelta>> accompanying_deltas(
     AdminContext& context, const AdminRequest& request, const std::string& author,
     const std::vector<PlannedChange>& changes);
 

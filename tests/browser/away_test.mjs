@@ -83,14 +83,14 @@ for (const [width, options] of Object.entries(WIDTHS)) {
     await checkScreen(priya);
     await priya.press("Save and ask for cover");
     await priya.sees("Away now", "Absences");
-    await priya.sees("Needs cover", "Your duties");
+    await priya.sees("Away, needs cover", "Your duties");
     await priya.sees("You ask for cover", "Requests for cover");
     assert.equal(await priya.role("button", /^Withdraw/).count(), 0);
     await checkScreen(priya);
 
     const jonas = await signIn("jonas", "/on-call", options);
     await jonas.role("list", "Away").getByText("Priya Nair").waitFor();
-    await shiftOf(jonas, "Backup", "Priya Nair away, asks for cover").waitFor();
+    await jonas.sees("The backup is Ann Lee.");
     await checkScreen(jonas);
     await jonas.role("link", "You").click();
     await jonas.sees(/^Backup: Now to/, "Requests for cover");
@@ -187,10 +187,27 @@ test("a person takes the browser's zone, and a manager enters their absence", as
   await jonas.sees("The two days are in Asia/Tokyo");
   await jonas.role("checkbox", "Send colleagues a request for cover").uncheck();
   await jonas.press("Save");
-  await jonas.sees("Needs cover", "Their duties");
+  await jonas.sees("Away, needs cover", "Their duties");
   await checkScreen(jonas);
   const [{ start }] = (await api("GET", "/people/ann/duties")).away;
   assert.equal(Date.parse(start), Date.parse(`${day(16)}T00:00+09:00`));
+  assert.deepEqual(world.problems, []);
+});
+
+test("a rotation is reordered, and the running turn stays", async (t) => {
+  const { api, signIn } = await startTeam(t);
+  const jonas = await signIn("jonas", "/on-call/schedules/payments");
+  await jonas.press("Move Priya Nair forward");
+  await jonas.role("list", "Backup").getByRole("listitem").first().getByText("Ann Lee").waitFor();
+  await jonas.sees("Tom Berg stays on call");
+  await jonas.press("Save");
+  await jonas.sees("Tom Berg is on call");
+  const { value } = await api("GET", "/configuration?section=schedules");
+  const [{ participants, edits, ...rest }] = value.payments.layers;
+  assert.deepEqual(participants, ["tom", "priya", "ann", "jonas"]);
+  assert.deepEqual(edits[0].participants, ["priya", "tom", "ann", "jonas"]);
+  assert.deepEqual(Object.keys(rest), ["period", "start"]);
+  assert.deepEqual(await onCallAt(api, instant(8)), ["P-ann"]);
   assert.deepEqual(world.problems, []);
 });
 

@@ -78,7 +78,7 @@ async function duties() {
   await tab.sees("Priya Nair asks for cover", "Your duties");
   const text = await card.innerText();
   assert.match(text, /Backup for Payments Primary\s+Until (Mon|Tue|Wed|Thu|Fri|Sat|Sun) .*\s+Now/);
-  assert.match(text, /Needs cover\s+Away\s+\w{3} \d+ \w{3}.* to /);
+  assert.match(text, /\sAway\s+\w{3} \d+ \w{3}.* to /);
   await checkScreen(tab);
   await card.getByRole("link", { name: "I am away" }).click();
   await tab.role("dialog").waitFor();

@@ -127,8 +127,6 @@ test("the team's manager makes a rotation, a policy and a service", async () => 
 
   await open(bob, "Edit Payments primary");
   await bob.press("Move Bob Ito forward");
-  await bob.sees("Bob Ito takes over from Ann Lee");
-  await bob.press("Keep the running turn");
   await bob.sees("Ann Lee stays on call");
   await open(bob, "Cancel");
 

@@ -110,10 +110,11 @@ test("a page goes to a shown name, and its incident is resolved by its id", asyn
   assert.equal(rows(await command("ir", "list")).length, 2);
 });
 
-test("an absence takes days as they are shown, and marks the shifts", async () => {
+test("an absence takes days as they are shown, and the next person stands in", async () => {
   const [first, last] = [8, 9].map((count) => day(count).slice(0, -6));
   assert.match(await command("away", "ts", first, last), /^Tom Sato is away from/);
-  assert.match(await command("oncall", "first"), /Tom Sato \(away in this shift\)/);
+  assert.match(await command("oncall", "first"), /05:30.* Tom Weber +Priya Nair/);
+  assert.match(await command("away", "ts"), /Left to others while away:.*On call for Payments/s);
   await assert.rejects(command("away", "ts", "soon"), /is not a date such as/);
 });
 

@@ -50,8 +50,10 @@ std::string duties_and_absences(const nlohmann::json& listed) {
     text +=
         "Away " + absence_span(one) + (id.empty() ? " (in their entry)\n" : " (id " + id + ")\n");
   }
+  const nlohmann::json& left = slack::child(listed, "needs_cover");
   return (text.empty() ? "No absence is planned.\n" : text) + '\n' +
-         duties_table(slack::child(listed, "duties"));
+         duties_table(slack::child(listed, "duties")) +
+         (left.empty() ? "" : "\nLeft to others while away:\n" + duties_table(left));
 }
 
 std::string added_absence(const AwayOptions& options, const nlohmann::json& added) {

@@ -38,13 +38,6 @@ bool times_overlap(const nlohmann::json& one, const nlohmann::json& other) {
          slack::string_at(other, "start") < slack::string_at(one, "end");
 }
 
-bool is_away_in(const nlohmann::json& schedule, const std::string& id,
-                const nlohmann::json& shift) {
-  return std::ranges::any_of(slack::child(schedule, "away"), [&](const nlohmann::json& absence) {
-    return slack::string_at(absence, "person") == id && times_overlap(absence, shift);
-  });
-}
-
 class OnCallReport {
  public:
   OnCallReport(const OnCallOptions& options, AdminClient& client, Directory directory)
@@ -77,12 +70,9 @@ class OnCallReport {
     return kDone;
   }
 
-  [[nodiscard]] std::string people_text(const nlohmann::json& schedule,
-                                        const nlohmann::json& shift) const {
+  [[nodiscard]] std::string people_text(const nlohmann::json& shift) const {
     fields::Names people = fields::texts_at(shift, "people");
-    for (std::string& id : people)
-      id = directory_.shown({"people"}, id) +
-           (is_away_in(schedule, id, shift) ? " (away in this shift)" : "");
+    for (std::string& id : people) id = directory_.shown({"people"}, id);
     return people.empty() ? "Nobody" : fields::comma_list(people);
   }
 
@@ -91,8 +81,8 @@ class OnCallReport {
     std::string text;
     for (const nlohmann::json& backup : slack::child(schedule, "backup")) {
       if (!times_overlap(backup, shift)) continue;
-      text += (text.empty() ? "" : ", from " + time_at(backup, "start") + ' ') +
-              people_text(schedule, backup);
+      text +=
+          (text.empty() ? "" : ", from " + time_at(backup, "start") + ' ') + people_text(backup);
     }
     return text;
   }
@@ -104,7 +94,7 @@ class OnCallReport {
     DutyRows rows{{"start", "end", "on call", "backup"}};
     for (const nlohmann::json& shift : shifts) {
       rows.push_back({rows.size() == 1 ? "now" : time_at(shift, "start"), time_at(shift, "end"),
-                      people_text(schedule, shift), backup_text(schedule, shift)});
+                      people_text(shift), backup_text(schedule, shift)});
     }
     if (!shifts.empty()) {
       const auto last =
@@ -135,9 +125,9 @@ class OnCallReport {
       const nlohmann::json& shifts = slack::child(*schedule, "shifts");
       const nlohmann::json& backup = slack::child(*schedule, "backup");
       rows.push_back({directory_.shown({"schedules"}, key),
-                      people_text(*schedule, shifts.empty() ? one : shifts.front()), end_text(one),
+                      people_text(shifts.empty() ? one : shifts.front()), end_text(one),
                       directory_.shown({"people"}, slack::string_at(one, "next")),
-                      backup.empty() ? "" : people_text(*schedule, backup.front())});
+                      backup.empty() ? "" : people_text(backup.front())});
     }
     nlohmann::json names = nlohmann::json::object();
     for (const nlohmann::json& person : directory_.list("people"))

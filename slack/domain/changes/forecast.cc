@@ -110,8 +110,9 @@ Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
                                                     std::ranges::all_of(given.people, is_room)});
     if (const auto ring = first_ring_of(given.people, setup)) step.staffed[*ring] = {{now_, end}};
     for (const std::string& name : given.schedules) {
+      // Those who are away still ring if nobody else does.
       for (const oncall::Shift& shift :
-           shifts_between(setup.schedule(name).value_or(oncall::Schedule()),
+           shifts_between(setup.schedule(name).value_or(oncall::Schedule()).as_planned(),
                           setup.peer().utc_offset, now_, end)) {
         const auto ring = first_ring_of(shift.people, setup);
         if (!ring) continue;

@@ -21,16 +21,13 @@ constexpr std::string_view kChoiceFlag = " --choice ";
 std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
   const oncall::CurrentShift duty = oncall::shift_at(
       setup.schedule(name).value_or(oncall::Schedule()), setup.peer().utc_offset, setup.peer().now);
-  const auto who = [&](const oncall::People& people, crdt::WallTime time) {
-    return people.empty() ? "nobody" : comma_list(people, [&](const std::string& user) {
-      return mention(user) + (setup.is_away(user, time) ? " (away)" : "");
-    });
+  const auto who = [](const oncall::People& people) {
+    return people.empty() ? "nobody" : comma_list(people, mention);
   };
   std::string line = '*' +
                      escape(oncall::display_name(setup.reader(), oncall::kScheduleKeys, name)) +
-                     "*: " + who(duty.people, setup.peer().now);
-  if (duty.until)
-    line += " until " + local_time(*duty.until) + ", then " + who(duty.next, *duty.until);
+                     "*: " + who(duty.people);
+  if (duty.until) line += " until " + local_time(*duty.until) + ", then " + who(duty.next);
   return line;
 }
 

@@ -7,6 +7,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/runtime/feature/decisions.h"
 #include "slack/runtime/feature/packed.h"
@@ -91,13 +92,6 @@ bool OnCallSetup::is_away(const std::string& user, crdt::WallTime time) {
       absences(user), [&](const Absence& one) { return one.start <= time && time < one.end; });
 }
 
-std::vector<Interval> times_of(const std::vector<Absence>& absences) {
-  std::vector<Interval> times;
-  times.reserve(absences.size());
-  for (const Absence& one : absences) times.emplace_back(one.start, one.end);
-  return without_overlaps(std::move(times));
-}
-
 crdt::Result<Absence> check_absence(FeatureContext& context, const std::string& user,
                                     Absence absence) {
   OnCallSetup setup(context);
@@ -130,6 +124,7 @@ crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
     note_in_schedules(context, user, absence, actor, AbsenceCommand::kRepeat);
     return {};
   }
+  record_past_of(context, user);
   const crdt::WallTime now = setup.peer().now;
   // A peer that is cut off has no majority to correct its clock, so it removes nothing.
   const bool expires = !context.cluster().partitioned();
@@ -149,6 +144,7 @@ crdt::Result<void> end_absence(FeatureContext& context, const std::string& user,
                                const Absence& absence, const std::string& actor) {
   if (absence.is_in_entry)
     return crdt::Error("that absence is in the person's entry, where an operator can remove it");
+  record_past_of(context, user);
   const std::string path = crdt::child_path(kAbsencesPath, absence.id);
   for (const std::string& id : users::PeopleList(context).ids_of(user)) {
     const bool is_stored =

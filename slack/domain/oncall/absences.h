@@ -1,30 +1,15 @@
-// The times in which people are away. Steps skip them then, and colleagues are asked for cover.
+// The times in which people are away. Others take their places then, and are asked for cover.
 //
 // An absence is either in the person's entry, or at "away/<id>" in the document at person_key().
 // OnCallSetup::absences() reads both kinds.
 #pragma once
 
 #include <string>
-#include <tuple>
-#include <vector>
 
-#include "slack/domain/oncall/entries/hours.h"
+#include "slack/domain/oncall/entries/absence.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {
-
-struct Absence {
-  crdt::WallTime start;
-  crdt::WallTime end;
-  crdt::WallTime asked_at{};  // When colleagues were asked for cover. Zero if they were not.
-  std::string id{};
-  bool is_in_entry = false;
-
-  static auto fields(auto& self) { return std::tie(self.start, self.end, self.asked_at); }
-};
-
-// Joins those that touch or overlap.
-[[nodiscard]] std::vector<Interval> times_of(const std::vector<Absence>& absences);
 
 // The errors of these are for the user.
 
@@ -35,6 +20,7 @@ struct Absence {
 // Takes the result of check_absence().
 [[nodiscard]] crdt::Result<void> add_absence(FeatureContext& context, const std::string& user,
                                              const Absence& absence, const std::string& actor);
+// Removes it. The shifts that have passed stay as they were.
 [[nodiscard]] crdt::Result<void> end_absence(FeatureContext& context, const std::string& user,
                                              const Absence& absence, const std::string& actor);
 

@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/people/decoded_entries.h"
 
 namespace slack::oncall {
@@ -24,6 +25,17 @@ bool schedule_names_any(OnCallSetup& setup, const std::string& name,
                              [&](const std::string& id) { return ids.contains(id); });
 }
 
+// Returns when someone is on call, from the first of the times to the last. REQUIRES times.
+std::vector<Interval> staffed_times(OnCallSetup& setup, const Schedule& schedule,
+                                    const std::vector<Interval>& times) {
+  std::vector<Interval> staffed;
+  for (const Shift& shift : shifts_between(schedule, setup.peer().utc_offset, times.front().first,
+                                           times.back().second)) {
+    if (!shift.people.empty()) staffed.emplace_back(shift.start, shift.end);
+  }
+  return staffed;
+}
+
 // Returns the parts of `times` in which the step has nobody who is not away.
 std::vector<Interval> deserted_times(OnCallSetup& setup, const PolicyStep& step,
                                      std::vector<Interval> times) {
@@ -34,14 +46,44 @@ std::vector<Interval> deserted_times(OnCallSetup& setup, const PolicyStep& step,
   }
   for (const std::string& name : step.schedules) {
     if (times.empty()) return times;
-    for (const Shift& shift : shifts_by_person(
-             shifts_between(setup.schedule(name).value_or(Schedule()), setup.peer().utc_offset,
-                            times.front().first, times.back().second))) {
-      const auto away = times_of(setup.absences(shift.people.front()));
-      times = times_without(times, times_without({{shift.start, shift.end}}, away));
-    }
+    times = times_without(times,
+                          staffed_times(setup, setup.schedule(name).value_or(Schedule()), times));
   }
   return times;
+}
+
+// `times_in` returns the parts of a duty to keep.
+Duties parts_of_duties(const Duties& duties, const auto& times_in) {
+  Duties parts;
+  for (const Duty& duty : duties) {
+    for (const auto& [start, end] : times_in(duty))
+      parts.push_back({duty.kind, duty.entry, duty.step, duty.person, start, end});
+  }
+  std::ranges::stable_sort(parts, {}, &Duty::start);
+  return parts;
+}
+
+// `schedule_of` takes a name.
+Duties own_duties(OnCallSetup& setup, const std::string& user, Interval range,
+                  const std::vector<std::string>& schedules, const auto& schedule_of) {
+  Duties duties;
+  const auto add_own = [&](const Duties& all) {
+    std::ranges::copy_if(all, std::back_inserter(duties),
+                         [&](const Duty& one) { return one.person == user; });
+  };
+  for (const std::string& name : schedules)
+    add_own(duties_in_schedule(setup, name, schedule_of(name), range));
+  for (const std::string& name : setup.names(kPolicyKeys)) {
+    const auto names_user = [&](const PolicyStep& step) {
+      return std::ranges::contains(step.people, user);
+    };
+    if (std::ranges::any_of(setup.policy(name).value_or(Policy()).steps, names_user))
+      add_own(duties_in_policy(setup, name, range));
+  }
+  if (setup.people().profile(user).is_operator)
+    add_own(duties_in_policy(setup, kOperatorsTarget, range));
+  std::ranges::stable_sort(duties, {}, &Duty::start);
+  return duties;
 }
 
 }  // namespace
@@ -60,7 +102,10 @@ std::string duty_text(OnCallSetup& setup, const Duty& duty) {
 }
 
 std::vector<std::string> schedules_naming(OnCallSetup& setup, const std::string& user) {
-  const std::set<std::string> ids = setup.people().ids_of(user);
+  return schedules_naming(setup, setup.people().ids_of(user));
+}
+
+std::vector<std::string> schedules_naming(OnCallSetup& setup, const std::set<std::string>& ids) {
   std::vector<std::string> names = setup.names(kScheduleKeys);
   std::erase_if(names,
                 [&](const std::string& name) { return !schedule_names_any(setup, name, ids); });
@@ -105,40 +150,65 @@ Duties duties_in_policy(OnCallSetup& setup, const std::string& name, Interval ra
 }
 
 Duties duties_of(OnCallSetup& setup, const std::string& user, Interval range) {
-  Duties duties;
-  const auto add_own = [&](const Duties& all) {
-    std::ranges::copy_if(all, std::back_inserter(duties),
-                         [&](const Duty& one) { return one.person == user; });
-  };
-  for (const std::string& name : schedules_naming(setup, user))
-    add_own(duties_in_schedule(setup, name, setup.schedule(name).value_or(Schedule()), range));
-  for (const std::string& name : setup.names(kPolicyKeys)) {
-    const auto names_user = [&](const PolicyStep& step) {
-      return std::ranges::contains(step.people, user);
-    };
-    if (std::ranges::any_of(setup.policy(name).value_or(Policy()).steps, names_user))
-      add_own(duties_in_policy(setup, name, range));
+  std::vector<std::string> names = schedules_naming(setup, user);
+  const bool looks_back = range.first < std::chrono::floor<std::chrono::seconds>(setup.peer().now);
+  for (std::string& name : looks_back ? schedules_with_past(setup, user) : People()) {
+    if (!std::ranges::contains(names, name)) names.push_back(std::move(name));
   }
-  if (setup.people().profile(user).is_operator)
-    add_own(duties_in_policy(setup, kOperatorsTarget, range));
-  std::ranges::stable_sort(duties, {}, &Duty::start);
-  return duties;
+  return own_duties(setup, user, range, names, [&](const std::string& name) {
+    Schedule schedule = setup.schedule(name).value_or(Schedule());
+    if (looks_back) add_past(setup, name, schedule);
+    return schedule;
+  });
 }
 
-Duties uncovered_parts(OnCallSetup& setup, const Duties& duties) {
-  Duties parts;
-  for (const Duty& duty : duties) {
+Duties planned_duties_of(OnCallSetup& setup, const std::string& user, Interval range) {
+  return own_duties(setup, user, range, schedules_naming(setup, user),
+                    [&](const std::string& name) {
+                      return setup.schedule(name).value_or(Schedule()).as_planned();
+                    });
+}
+
+Duties left_in_schedule(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                        Interval range) {
+  if (schedule.away.empty()) return {};
+  return parts_of_duties(
+      duties_in_schedule(setup, name, schedule.as_planned(), range), [&](const Duty& duty) {
+        return common_times({{duty.start, duty.end}}, schedule.times_away(duty.person));
+      });
+}
+
+Duties uncovered_in_schedule(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                             Interval range) {
+  Schedule actual = schedule;
+  return parts_of_duties(left_in_schedule(setup, name, schedule, range), [&](const Duty& duty) {
+    const std::vector<Interval> times{{duty.start, duty.end}};
+    actual.is_of_next = duty.kind == Duty::Kind::kBackup;
+    return times_without(times, staffed_times(setup, actual, times));
+  });
+}
+
+Duties uncovered_steps(OnCallSetup& setup, const Duties& duties) {
+  return parts_of_duties(duties, [&](const Duty& duty) -> std::vector<Interval> {
     auto times = common_times({{duty.start, duty.end}}, times_of(setup.absences(duty.person)));
-    if (duty.kind == Duty::Kind::kStep && !times.empty()) {
-      const Policy policy = setup.policy_for(duty.entry).value_or(Policy());
-      if (duty.step > policy.steps.size()) continue;
-      times = deserted_times(setup, policy.steps.at(duty.step - 1), std::move(times));
-    }
-    for (const auto& [start, end] : times)
-      parts.push_back({duty.kind, duty.entry, duty.step, duty.person, start, end});
+    if (duty.kind != Duty::Kind::kStep || times.empty()) return {};
+    const Policy policy = setup.policy_for(duty.entry).value_or(Policy());
+    if (duty.step > policy.steps.size()) return {};
+    return deserted_times(setup, policy.steps.at(duty.step - 1), std::move(times));
+  });
+}
+
+std::optional<crdt::WallTime> real_end_of(OnCallSetup& setup, const Duty& duty) {
+  Schedule schedule = setup.schedule(duty.entry).value_or(Schedule());
+  schedule.is_of_next = duty.kind == Duty::Kind::kBackup;
+  // Short turns make a long range expensive, and do not need it.
+  for (const int days : {8, 366}) {
+    const crdt::WallTime last = duty.end + std::chrono::days(days);
+    const auto later = shifts_of(duty.person, schedule, setup.peer().utc_offset, duty.end, last);
+    if (later.empty() || later.front().start > duty.end) return duty.end;
+    if (later.front().end < last) return later.front().end;
   }
-  std::ranges::stable_sort(parts, {}, &Duty::start);
-  return parts;
+  return std::nullopt;
 }
 
 }  // namespace slack::oncall

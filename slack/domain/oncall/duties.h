@@ -1,7 +1,9 @@
 // Why and when each person can be paged. Lists, calendars, previews and notices all read it here.
 //
-// A *duty* is a shift, being the backup of a schedule, or being named in a step of a policy. An
-// absence removes no duty. One that nobody takes over is *uncovered*.
+// A *duty* is a shift, being the backup of a schedule, or being named in a step of a policy. The
+// *planned* duties are those that people would have if nobody were away. A person *leaves* the
+// planned duties during their absence, unless a colleague has accepted cover. One that they leave
+// and that nobody stands in for is *uncovered*.
 #pragma once
 
 #include <cstdint>
@@ -38,8 +40,11 @@ using Duties = std::vector<Duty>;
 // Returns plain text that follows "you are", such as "backup for Payments".
 [[nodiscard]] std::string duty_text(OnCallSetup& setup, const Duty& duty);
 
+// Takes a person's id, or all ids of some people.
 [[nodiscard]] std::vector<std::string> schedules_naming(OnCallSetup& setup,
                                                         const std::string& user);
+[[nodiscard]] std::vector<std::string> schedules_naming(OnCallSetup& setup,
+                                                        const std::set<std::string>& ids);
 // Returns the shifts of the schedule's backups, or none if no policy notifies them.
 [[nodiscard]] std::vector<Shift> backup_shifts(OnCallSetup& setup, const std::string& name,
                                                Schedule schedule, Interval range);
@@ -51,7 +56,17 @@ using Duties = std::vector<Duty>;
 [[nodiscard]] Duties duties_in_policy(OnCallSetup& setup, const std::string& name, Interval range);
 [[nodiscard]] Duties duties_of(OnCallSetup& setup, const std::string& user, Interval range);
 
-// Returns the parts in which the person is away. A step is covered while it has someone else.
-[[nodiscard]] Duties uncovered_parts(OnCallSetup& setup, const Duties& duties);
+[[nodiscard]] Duties planned_duties_of(OnCallSetup& setup, const std::string& user, Interval range);
+[[nodiscard]] Duties left_in_schedule(OnCallSetup& setup, const std::string& name,
+                                      const Schedule& schedule, Interval range);
+[[nodiscard]] Duties uncovered_in_schedule(OnCallSetup& setup, const std::string& name,
+                                           const Schedule& schedule, Interval range);
+
+// Returns the parts of the steps among `duties` in which all of the step's people are away.
+[[nodiscard]] Duties uncovered_steps(OnCallSetup& setup, const Duties& duties);
+
+// Returns the end of a shift or a backup duty that a range may have cut off, or nothing if it lasts
+// for another year.
+[[nodiscard]] std::optional<crdt::WallTime> real_end_of(OnCallSetup& setup, const Duty& duty);
 
 }  // namespace slack::oncall

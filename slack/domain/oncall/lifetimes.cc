@@ -5,6 +5,7 @@
 #include "slack/base/text/sha256.h"
 #include "slack/domain/oncall/contacts/own_contacts.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/removed_contacts.h"
@@ -124,6 +125,7 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
       for (const std::string& id : reused) {
         erase_overrides_of(edit, id);
         erase_swaps_of(edit, id);
+        erase_past_of(edit, id);
       }
     };
   }

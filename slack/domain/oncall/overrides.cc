@@ -6,6 +6,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/colleagues.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/domain/oncall/teams.h"
@@ -19,6 +20,8 @@ namespace {
 constexpr std::string_view kOverridesPath = "o";
 constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
 constexpr std::chrono::days kOverridesKeptFor{90};  // After their end.
+
+bool is_acceptance(const Override& one) { return one.id.contains('-'); }  // See swaps.h.
 
 void report_override(FeatureContext& context, OnCallSetup& setup, const std::string& schedule,
                      const Override& one, const std::string& actor, bool ends) {
@@ -42,7 +45,7 @@ void report_override(FeatureContext& context, OnCallSetup& setup, const std::str
               teams_to_tell(setup, actor, {Teams(setup).owner_of(kScheduleKeys, schedule)})});
 }
 
-// Fails for an override that the schedule would ignore, because someone may count on it.
+// These two fail for an override that the schedule would ignore, because someone may count on it.
 crdt::Result<void> require_active(OnCallSetup& setup, const std::string& schedule,
                                   const Override& one) {
   if (one.person.empty()) return {};
@@ -54,11 +57,17 @@ crdt::Result<void> require_active(OnCallSetup& setup, const std::string& schedul
                      ", and cannot be on call after that");
 }
 
+crdt::Result<void> require_present(OnCallSetup& setup, const Override& one) {
+  if (one.by == one.person ||
+      !times_without({{one.start, one.end}}, times_of(setup.absences(one.person))).empty())
+    return {};
+  return crdt::Error("that person is away for all of that time, so only they can take the shift");
+}
+
 // Its part is the override, so that a retry on another peer can be told from a second command.
 Decision override_decision(const Override& one, crdt::WallTime at, const std::string& actor,
                            bool ends) {
-  const std::size_t dash = one.id.find('-');
-  const std::string swap = ends || dash == std::string::npos ? "" : one.id.substr(0, dash);
+  const std::string swap = ends || !is_acceptance(one) ? "" : one.id.substr(0, one.id.find('-'));
   return {.at = at,
           .by = actor,
           .text = crdt::concat(ends ? "ended the override that put " : "put ",
@@ -81,6 +90,16 @@ std::vector<Override> stored_overrides(const crdt::Document& document) {
   return overrides;
 }
 
+std::vector<std::string> absences_waived_by(OnCallSetup& setup, const Override& one) {
+  std::vector<std::string> ids;
+  // Cover is accepted only for duties outside one's own absences.
+  if (one.by != one.person || is_acceptance(one)) return ids;
+  for (const Absence& absence : setup.absences(one.person)) {
+    if (absence.start < one.end && one.start < absence.end) ids.push_back(absence.id);
+  }
+  return ids;
+}
+
 crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
                                 Override added) {
   const crdt::WallTime now = context.cluster_time();
@@ -93,27 +112,31 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
   bool is_new = false;
   OnCallSetup setup(context);
   if (const auto active = require_active(setup, schedule, added); !active) return active.error();
-  const bool stored =
-      context.update(schedule_key(setup.reader(), schedule), now, [&](crdt::Edit& edit) {
-        const std::string path = crdt::child_path(kOverridesPath, added.id);
-        is_new = edit.document().winner(path) == nullptr;
-        if (!is_new) return;
-        const auto others = stored_overrides(edit.document());
-        // A peer that is cut off has no majority to correct its clock, so it only makes room.
-        const bool expires =
-            !context.cluster().partitioned() || others.size() >= kStoredOverridesMax;
-        for (const Override& other : others) {
-          added.order = std::max(added.order, other.order + 1);
-          if (expires && other.end + kOverridesKeptFor < now) {
-            edit.remove(crdt::child_path(kOverridesPath, other.id));
-          } else {
-            ++kept;
-          }
-        }
-        if (kept >= kStoredOverridesMax) return;
-        edit.write(path, pack(added));
-        write_decision(edit, override_decision(added, now, added.by, false));
-      });
+  if (const auto present = require_present(setup, added); !present) return present.error();
+  added.despite = absences_waived_by(setup, added);
+  const auto is_expired = [&](const Override& one) { return one.end + kOverridesKeptFor < now; };
+  const std::string key = schedule_key(setup.reader(), schedule);
+  if (std::ranges::any_of(stored_overrides(setup.reader().document(key)), is_expired))
+    record_past(context, schedule);
+  const bool stored = context.update(key, now, [&](crdt::Edit& edit) {
+    const std::string path = crdt::child_path(kOverridesPath, added.id);
+    is_new = edit.document().winner(path) == nullptr;
+    if (!is_new) return;
+    const auto others = stored_overrides(edit.document());
+    // A peer that is cut off has no majority to correct its clock, so it only makes room.
+    const bool expires = !context.cluster().partitioned() || others.size() >= kStoredOverridesMax;
+    for (const Override& other : others) {
+      added.order = std::max(added.order, other.order + 1);
+      if (expires && is_expired(other)) {
+        edit.remove(crdt::child_path(kOverridesPath, other.id));
+      } else {
+        ++kept;
+      }
+    }
+    if (kept >= kStoredOverridesMax) return;
+    edit.write(path, pack(added));
+    write_decision(edit, override_decision(added, now, added.by, false));
+  });
   if (kept >= kStoredOverridesMax) {
     return crdt::Error("a schedule can have " + std::to_string(kStoredOverridesMax) + " overrides");
   }

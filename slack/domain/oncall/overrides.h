@@ -5,8 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/entries/schedule.h"
-#include "slack/runtime/feature/context.h"
+#include "slack/domain/oncall/setup.h"
 
 namespace slack::oncall {
 
@@ -24,6 +23,9 @@ struct ShiftDecision {
 };
 
 [[nodiscard]] std::vector<Override> stored_overrides(const crdt::Document& document);
+
+// Returns the `despite` of an override that is about to be added.
+[[nodiscard]] std::vector<std::string> absences_waived_by(OnCallSetup& setup, const Override& one);
 
 // The override wins over all that this peer has. Repeating its id changes nothing. The error is for
 // the user.

@@ -109,8 +109,7 @@ class OnCallReview {
            "name, such as America/New_York for US/Eastern"});
     }
     review_leavers(name, *schedule);
-    if (std::ranges::any_of(schedule->people(), std::bind_front(&OnCallReview::is_away_soon, this)))
-      review_cover(duties_in_schedule(setup_, name, *schedule, soon_));
+    review_cover(uncovered_in_schedule(setup_, name, *schedule, soon_));
     review_user_group(name, schedule->slack_group);
     std::vector<Shift> gaps;
     for (Shift& shift :
@@ -132,20 +131,17 @@ class OnCallReview {
          "Add a rotation or an override, unless a later step of the policy covers it", false});
   }
 
-  bool is_away_soon(const std::string& user) {
-    return !common_times({soon_}, times_of(setup_.absences(user))).empty();
-  }
-
-  void review_cover(const Duties& duties) {
+  void review_cover(const Duties& uncovered) {
     std::set<std::string> named;
-    for (const Duty& duty : uncovered_parts(setup_, duties)) {
+    for (const Duty& duty : uncovered) {
       if (!named.insert(duty.person).second) continue;
       add({"uncovered-duty",
-           crdt::concat(setup_.label(duty.person), " is away, but still ",
+           crdt::concat(setup_.label(duty.person), " is away, and nobody else is ",
                         escape_control(duty_text(setup_, duty)), " from ",
                         absolute_time(duty.start), " to ", absolute_time(duty.end)),
-           duty.kind == Duty::Kind::kStep ? "Add someone else to that step"
-                                          : "Hand it over in the console's schedule",
+           duty.kind == Duty::Kind::kStep
+               ? "Add someone else to that step"
+               : "Ask a colleague to cover it, or add someone to the rotation",
            false});
     }
   }
@@ -183,7 +179,7 @@ class OnCallReview {
       add({"room-only-policy", "The policy " + name + " notifies only rooms, so it wakes nobody",
            "Add a step with a person, a team or a schedule", false});
     }
-    review_cover(duties_in_policy(setup_, name, soon_));
+    review_cover(uncovered_steps(setup_, duties_in_policy(setup_, name, soon_)));
     for (std::size_t number = 1; const PolicyStep& step : policy.steps) {
       if (!step.teams.empty() && step.schedules.empty() &&
           setup_.candidates_of(step, peer_.now).empty()) {

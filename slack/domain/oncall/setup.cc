@@ -17,6 +17,7 @@
 #include "slack/domain/oncall/contacts/room.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/decoded_entries.h"
@@ -136,6 +137,8 @@ Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
   }
   schedule.rename_people([&](const std::string& user) { return people_.id_of(user); });
   for (const std::string& user : schedule.people()) {
+    if (!absences(user).empty() && !crdt::injected(crdt::Bug::kAbsenceIgnored))
+      schedule.away[user] = absences(user);
     const auto since = deactivation_of(user);
     if (!since) continue;
     crdt::WallTime& earliest = schedule.deactivated.try_emplace(user, *since).first->second;
@@ -146,8 +149,11 @@ Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
 
 People OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
   const auto found = this->schedule(schedule);
-  if (!found) return {};
-  Shift shift = shifts_between(*found, peer().utc_offset, time, time + kSetupValidityMax).front();
+  return found ? on_call(*found, time) : People();
+}
+
+People OnCallSetup::on_call(const Schedule& schedule, crdt::WallTime time) {
+  Shift shift = shifts_between(schedule, peer().utc_offset, time, time + kSetupValidityMax).front();
   if (shift.end > peer().now) next_handoff_ = std::min(next_handoff_, shift.end);
   return std::move(shift.people);
 }
@@ -381,6 +387,7 @@ bool store_deactivation(FeatureContext& context, const std::string& user, bool d
       std::ranges::any_of(std::array{kPeopleKeys, kScheduleKeys, kPolicyKeys}, [&](auto family) {
         return !context.document_keys(config_key_of(family, ""), {}, 1).empty();
       });
+  if (has_on_call) record_past_of(context, user);
   if (has_on_call && deactivated && !context.update(sign_in_key_of(user), time, end_lifetime))
     return false;
   return !has_on_call || context.update(person_key(user), time, [&](crdt::Edit& edit) {

@@ -12,6 +12,7 @@
 //                           away/<id>   an Absence. See absences.h.
 //                           zone        see slack/domain/people/home_zone.h
 //   paging/schedule/<name>  o/<id>      an Override. See overrides.h.
+//                           past/<n>    the shifts that have passed. See past.h.
 #pragma once
 
 #include <map>
@@ -78,7 +79,8 @@ class OnCallSetup {
   // Everyone whom `people`, a schedule or a policy names.
   [[nodiscard]] std::set<std::string> named_people();
 
-  // Includes the stored overrides, and the people who are deactivated.
+  // Includes the stored overrides, and who is away or deactivated. For times that have passed, it
+  // needs add_past().
   [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
   // Does the same for a value that is not stored under that name yet.
   [[nodiscard]] Schedule complete(Schedule schedule, const std::string& name);
@@ -98,9 +100,12 @@ class OnCallSetup {
   // Whether some policy notifies the next people of the schedule's rotation.
   [[nodiscard]] bool has_backup(const std::string& schedule);
 
-  // Returns those whom the step names and who have a contact, also if they are away.
+  // Returns those who are on call in the step's schedules, and those whom it names and who are not
+  // away. All have a contact.
+  [[nodiscard]] People present_in(const PolicyStep& step, crdt::WallTime time);
+  // Also returns those who would be in the step, if nobody were away.
   [[nodiscard]] People people_in(const PolicyStep& step, crdt::WallTime time);
-  // Leaves out those who are away, unless nobody else can be paged by the step's policy, or by the
+  // Returns present_in(), or people_in() if nobody is present in the step's policy or in the
   // fallback that follows it. `policy` is needed only if it differs from the stored one.
   [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time,
                                                        const Policy* policy = nullptr);
@@ -163,6 +168,7 @@ class OnCallSetup {
     std::string own = reader().value(family, name);
     return own != "null" ? own : reader().value(family, present_name(reader(), family, name));
   }
+  [[nodiscard]] People on_call(const Schedule& schedule, crdt::WallTime time);
   [[nodiscard]] bool has_someone_present(const Policy& policy, crdt::WallTime time);
   [[nodiscard]] bool can_do_without(const PolicyStep& step, crdt::WallTime time,
                                     const Policy* policy);

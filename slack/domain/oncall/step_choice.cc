@@ -22,28 +22,39 @@ std::optional<Policy> OnCallSetup::policy_before_fallback(const std::string& tar
   return policy;
 }
 
-People OnCallSetup::people_in(const PolicyStep& step, crdt::WallTime time) {
+People OnCallSetup::present_in(const PolicyStep& step, crdt::WallTime time) {
   People people;
-  for (const std::string& schedule : step.schedules)
-    std::ranges::move(on_call(schedule, time), std::back_inserter(people));
-  people.insert(people.end(), step.people.begin(), step.people.end());
+  for (const std::string& schedule : step.schedules) people.append_range(on_call(schedule, time));
+  for (const std::string& user : step.people) {
+    if (!is_away(user, time) || crdt::injected(crdt::Bug::kAbsenceIgnored)) people.push_back(user);
+  }
   std::erase_if(people, [&](const std::string& user) { return contacts(user).empty(); });
+  return people;
+}
+
+People OnCallSetup::people_in(const PolicyStep& step, crdt::WallTime time) {
+  People planned = step.people;
+  for (const std::string& name : step.schedules) {
+    if (const auto found = schedule(name); found && !found->away.empty())
+      planned.append_range(on_call(found->as_planned(), time));
+  }
+  People people = present_in(step, time);
+  for (const std::string& user : planned) {
+    if (is_away(user, time) && !contacts(user).empty() && !std::ranges::contains(people, user))
+      people.push_back(user);
+  }
   return people;
 }
 
 bool OnCallSetup::has_someone_present(const Policy& policy, crdt::WallTime time) {
   return std::ranges::any_of(policy.steps, [&](const PolicyStep& step) {
-    return std::ranges::any_of(people_in(step, time), [&](const std::string& user) {
-      return !is_room_id(user) && !is_away(user, time);
-    });
+    return !std::ranges::all_of(present_in(step, time), is_room_id);
   });
 }
 
 bool OnCallSetup::can_do_without(const PolicyStep& step, crdt::WallTime time,
                                  const Policy* policy) {
-  if (crdt::injected(crdt::Bug::kAbsenceIgnored)) return false;
-  if (crdt::injected(crdt::Bug::kAbsenceSilences) || has_someone_present({{step}}, time))
-    return true;
+  if (crdt::injected(crdt::Bug::kAbsenceSilences)) return true;
   if (has_someone_present(
           policy != nullptr ? *policy : this->policy(step.policy).value_or(Policy()), time))
     return true;
@@ -53,10 +64,11 @@ bool OnCallSetup::can_do_without(const PolicyStep& step, crdt::WallTime time,
 
 std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time,
                                                     const Policy* policy) {
-  People people = people_in(step, time);
-  const auto is_absent = [&](const std::string& user) { return is_away(user, time); };
-  const bool skips = std::ranges::any_of(people, is_absent) && can_do_without(step, time, policy);
-  if (skips) std::erase_if(people, is_absent);
+  People people = present_in(step, time);
+  if (std::ranges::all_of(people, is_room_id)) {
+    People all = people_in(step, time);
+    if (all.size() > people.size() && !can_do_without(step, time, policy)) people = std::move(all);
+  }
   // A room wakes nobody, so a step does not wait for it in place of its people.
   const bool names_people = !step.schedules.empty() || !step.teams.empty() ||
                             !std::ranges::all_of(step.people, is_room_id);

@@ -83,9 +83,9 @@ const Swap* Swaps::find(const std::string& id) const {
 
 Duties Swaps::duties_in(const Swap& swap) const {
   const crdt::WallTime start = std::max(swap.start, now_);
-  Duties duties =
-      duties_in_schedule(setup_, name_, schedule_,
-                         {start, std::min<crdt::WallTime>(swap.end, start + kCoverLookAhead)});
+  const Interval range{start, std::min<crdt::WallTime>(swap.end, start + kCoverLookAhead)};
+  Duties duties = swap.is_absence ? left_in_schedule(setup_, name_, schedule_, range)
+                                  : duties_in_schedule(setup_, name_, schedule_, range);
   std::erase_if(duties, [&](const Duty& one) { return one.person != swap.person; });
   return duties;
 }

@@ -6,7 +6,7 @@
 // acceptance outlasts a concurrent withdrawal. Whoever is on call has thus agreed to it.
 //
 // Each absence is such a request too, with the absence's id, in every schedule in which the person
-// has a duty then. It is not stored here, so it also covers the duties that arise later.
+// leaves a duty. It is not stored here, so it also covers the duties that arise later.
 #pragma once
 
 #include <string>
@@ -53,7 +53,7 @@ class Swaps {
   [[nodiscard]] crdt::Result<void> accept(const Swap& swap, const std::string& colleague);
   [[nodiscard]] crdt::Result<void> withdraw(const Swap& swap);
 
-  // Returns what the person still has in that time, up to 100 days of it.
+  // Returns what a colleague would take over, up to 100 days of it.
   [[nodiscard]] Duties duties_in(const Swap& swap) const;
 
  private:

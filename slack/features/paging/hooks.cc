@@ -6,7 +6,6 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
-#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
 #include "slack/domain/oncall/contacts/public_topics.h"
@@ -59,43 +58,12 @@ crdt::Result<void> admit_contacts(const ApplyPreview& preview) {
   return {};
 }
 
-// Turns are counted from a layer's start, so a longer list can move the one that is running.
-void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
-  const PeerView& peer = applied.peer();
-  OnCallSetup current(peer);
-  const auto name_of = [&](const CurrentShift& duty) {
-    const auto label = [&](const std::string& user) { return applied.label(user); };
-    return duty.people.empty() ? "nobody" : comma_list(duty.people, label);
-  };
-  for (const std::string& name : applied.reader().concerned_names(kScheduleKeys)) {
-    const auto before = current.schedule(name);
-    const auto after = applied.schedule(name);
-    if (!before || !after) continue;
-    CurrentShift was = shift_at(*before, peer.utc_offset, peer.now);
-    const CurrentShift is = shift_at(*after, peer.utc_offset, peer.now);
-    // Someone who gains or loses a Slack account gets another id.
-    for (std::string& user : was.people)
-      user = applied.people().id_of(current.people().entry_of(user));
-    if (std::ranges::is_permutation(was.people, is.people)) continue;
-    std::string text = "$.schedules." + name + ": this changes who is on call now, from ";
-    text += name_of(was) + " to " + name_of(is);
-    if (is.until) text += " until " + absolute_time(*is.until);
-    if (before->layers.size() == after->layers.size() &&
-        !std::ranges::equal(before->layers, after->layers, {}, &Layer::participants,
-                            &Layer::participants)) {
-      text += "; to keep the running turn, put the new participants under `edits`";
-    }
-    warnings.push_back(std::move(text));
-  }
-}
-
 void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
       std::array{"maintenance", "people", "schedules", "policies", "rooms", "services", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   OnCallSetup setup(preview);
-  warn_of_changed_duty(setup, warnings);
   for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
 }
 

@@ -127,6 +127,21 @@ TEST_F(ApplyQuestions, SomeoneWhoCannotBePagedIsAskedAboutOnlyByTheChangeThatCau
   apply("people: {cy: {name: Cy}}");
 }
 
+TEST_F(ApplyQuestions, ReplacingWhoIsOnCallNeedsYesOrThePrintedEdit) {
+  const auto schedule = [](const std::string& people) {
+    return "schedules: {days: {layers: [{start: 2026-01-05T09:00, period: 1000 weeks, " + people +
+           "}]}}";
+  };
+  apply("people: {bob: {name: Bob, contacts: [{webhook: true}]}}");
+  apply(schedule("participants: [ann]"));
+  const std::string refusal = apply(schedule("participants: [bob, ann]"), {}, 1);
+  ASSERT_THAT(refusal, AllOf(HasSubstr("to Bob until"), HasSubstr("to layers[0].edits")));
+  const std::size_t start = refusal.find('{');
+  const std::string edit = refusal.substr(start, refusal.rfind('}') + 1 - start);
+  EXPECT_THAT(apply(schedule("participants: [ann], edits: [" + edit + "]")), HasSubstr("Applied"));
+  EXPECT_THAT(apply(schedule("participants: [bob, ann]"), {"--yes"}), HasSubstr("Applied"));
+}
+
 TEST_F(ApplyQuestions, SettingOrDeletingOneKeyAsksToo) {
   const std::string before = dump();
   const std::string silent = R"({"policy": "web", "routes": [{"match": {}, "notify": false}]})";

@@ -45,7 +45,6 @@ const spanText = (span) =>
 /** @param {Duties[number]} duty */
 function dutyBadge(duty) {
   if (duty.kind === "step") return null;
-  if (duty.away) return badge("warning", "Needs cover");
   if (duty.swap) return badge("warning", "Cover asked for");
   return hasBegun(duty) && badge("success", "Now");
 }

@@ -128,7 +128,7 @@ class AwayForm {
   }
 
   view() {
-    const warning = "A duty without cover still pages if nobody else can be reached.";
+    const warning = "Without cover, the next person of the rotation who is present takes a shift.";
     return [
       h(
         "div.field-pair",

@@ -35,17 +35,12 @@ export const namesOn = (names, shift) =>
   nameList(peopleOn(shift).map((id) => nameIn(names, id))) || "Nobody";
 
 /**
- * Names the people of a shift that is running, and marks those who are away.
+ * Names the people of a shift that is running.
  * @param {CurrentShift} shift
  * @param {Directory} directory
  */
 export const holdersText = (shift, directory) =>
-  nameList(
-    peopleOn(shift).map((id) => {
-      const { name = id, away = false } = memberOf(directory, id) ?? {};
-      return away ? `${name} (away)` : name;
-    }),
-  );
+  nameList(peopleOn(shift).map((id) => memberOf(directory, id)?.name ?? id));
 
 /**
  * @param {string[]} people Those of the schedule.

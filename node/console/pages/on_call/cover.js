@@ -5,13 +5,13 @@ import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { toast } from "../../ui/toasts.js";
 import { button, card } from "../../ui/widgets.js";
-import { isOver, nameIn, overlap, peopleOn, periodText } from "./calendar.js";
+import { nameIn, periodText } from "./calendar.js";
 
-/** @import { Schedule, Shift, Swap } from "../../api/types.js" */
-/** @import { Period } from "./calendar.js" */
+/** @import { Schedule, Swap } from "../../api/types.js" */
 /** @typedef {Schedule & {title: string}} TitledSchedule */
 
 const DUTIES_LISTED_MAX = 6;
+const LISTED_MS = 100 * 86_400_000; // The peer lists the duties of that much of a request.
 
 /** @param {unknown} error */
 const report = (error) => toast(asApiError(error).message, { failed: true });
@@ -24,29 +24,17 @@ export const openRequests = ({ swaps = [] }) => swaps.filter(({ taken_by }) => !
 
 /**
  * Lists what a colleague would take on.
- * @param {Schedule} schedule
  * @param {Swap} swap
  */
-function dutiesView({ shifts, backup = [] }, swap) {
-  /** @type {(label: string, all: Shift[]) => (Period & {label: string})[]} */
-  const within = (label, all) =>
-    all
-      .filter((one) => peopleOn(one).includes(swap.person) && overlap(one, swap) && !isOver(one))
-      .map(({ start, end }) => ({
-        label,
-        start: start > swap.start ? start : swap.start,
-        end: end < swap.end ? end : swap.end,
-      }));
-  const duties = [...within("On call", shifts), ...within("Backup", backup)];
-  // The schedule is loaded only for a time.
-  const isKnown =
-    shifts[0]?.start <= new Date().toJSON() && swap.end <= shifts[shifts.length - 1].end;
-  if (!isKnown || duties.length === 0 || duties.length > DUTIES_LISTED_MAX) {
+function dutiesView(swap) {
+  const { duties = [] } = swap;
+  const isWhole = Date.parse(swap.end) - Math.max(Date.parse(swap.start), Date.now()) <= LISTED_MS;
+  if (!isWhole || duties.length === 0 || duties.length > DUTIES_LISTED_MAX) {
     return h("p.muted.small", `All duties: ${periodText(swap)}`);
   }
-  return duties
-    .toSorted((a, b) => a.start.localeCompare(b.start))
-    .map((duty) => h("p.muted.small", `${duty.label}: ${periodText(duty)}`));
+  return duties.map((duty) =>
+    h("p.muted.small", `${duty.kind === "shift" ? "On call" : "Backup"}: ${periodText(duty)}`),
+  );
 }
 
 /**
@@ -70,7 +58,7 @@ function requestView(schedule, swap, reload) {
       "div.grow",
       isOwn ? "You ask" : [h("strong", h("bdi", who)), " asks"],
       [" for cover in ", h("bdi", title), "."],
-      dutiesView(schedule, swap),
+      dutiesView(swap),
     ),
     isOwn
       ? !swap.away && button("Withdraw", { "aria-label": `Withdraw: ${when}`, onclick: withdraw })

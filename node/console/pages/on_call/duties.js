@@ -82,8 +82,8 @@ export class DutiesCard {
         h(
           "div.row",
           h("a.prose.calm", { href: `#/on-call?schedule=${schedule}` }, text),
-          isRunning(duty) && badge("success", "Now"),
-          (away || swap) && badge("warning", away ? "Needs cover" : "Cover asked for"),
+          !away && isRunning(duty) && badge("success", "Now"),
+          (away || swap) && badge("warning", away ? "Away, needs cover" : "Cover asked for"),
         ),
         h("p.muted.small", when),
       ),
@@ -95,7 +95,8 @@ export class DutiesCard {
    * @param {PersonsDuties} data
    * @param {Directory} directory
    */
-  #listView({ duties, person }, directory) {
+  #listView({ duties: held, needs_cover: left = [], person }, directory) {
+    const duties = [...held, ...left].toSorted((a, b) => a.start.localeCompare(b.start));
     const timed = duties.filter(({ kind }) => kind !== "step");
     const steps = duties.filter(({ kind }) => kind === "step");
     const rows = [...timed.slice(0, this.#limit), ...steps.slice(0, this.#limit)];

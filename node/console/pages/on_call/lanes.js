@@ -16,7 +16,7 @@ import {
 } from "./calendar.js";
 import { openRequests } from "./cover.js";
 
-/** @import { Schedule, Shift } from "../../api/types.js" */
+/** @import { Schedule, Shift, Swap } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Period } from "./calendar.js" */
 /**
@@ -61,19 +61,11 @@ export function timeWithin(period, loaded) {
  * @param {Schedule} schedule
  * @param {Shift} shift
  */
-function remarksOn(schedule, shift) {
-  /** @param {Period & {person: string}} other */
-  const concerns = (other) =>
-    peopleOn(shift).includes(other.person) && overlap(other, shift) && !isOver(other);
-  if (isOver(shift)) return [];
-  const absences = schedule.away?.filter(concerns) ?? [];
-  /** @param {Period} absence */
-  const isWhole = (absence) =>
-    shift.end <= absence.end && (absence.start <= shift.start || isRunning(absence));
-  return [
-    absences.length > 0 && (absences.some(isWhole) ? "away" : "partly away"),
-    openRequests(schedule).some(concerns) && "asks for cover",
-  ].filter(Boolean);
+function asksForCover(schedule, shift) {
+  /** @param {Swap} swap */
+  const concerns = (swap) =>
+    !swap.away && peopleOn(shift).includes(swap.person) && overlap(swap, shift) && !isOver(swap);
+  return !isOver(shift) && openRequests(schedule).some(concerns);
 }
 
 /**
@@ -86,7 +78,7 @@ function remarksOn(schedule, shift) {
 function shiftView(schedule, kind, shift, range, press) {
   const name = namesOn(schedule.names, shift);
   const when = timeWithin(shift, range.loaded);
-  const remarks = remarksOn(schedule, shift).join(", ");
+  const remarks = asksForCover(schedule, shift) ? "asks for cover" : "";
   const title = `${name}${remarks && ` (${remarks})`}: ${when}`;
   const looks = [toneOf(schedule.people, shift), remarks && "doubtful", isOver(shift) && "over"];
   const props = { class: looks.filter(Boolean).join(" "), title };

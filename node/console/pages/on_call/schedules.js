@@ -7,7 +7,7 @@ import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { date, dateTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { badge, button, iconButton, loaded, searchBox, segments } from "../../ui/widgets.js";
+import { button, iconButton, loaded, searchBox, segments } from "../../ui/widgets.js";
 import { browserZone } from "../setup/controls.js";
 import { NEW } from "../setup/editor.js";
 import { nothingYet } from "../setup/lists.js";
@@ -37,17 +37,14 @@ const SPANS = [
 ];
 
 /** @param {TitledSchedule} schedule */
-function presentView({ on_call: shift, backup = [], away = [], names }) {
+function presentView({ on_call: shift, backup = [], names }) {
   const next = backup.find(isRunning);
-  const holders = [...peopleOn(shift), ...(next ? peopleOn(next) : [])];
-  const absent = away.filter((one) => holders.includes(one.person) && isRunning(one));
   const verb = peopleOn(shift).length > 1 ? "are" : "is";
   return h(
     "p",
     h("strong", { class: !shift.person && "nobody" }, h("bdi", namesOn(names, shift))),
     ` ${verb} on call${shift.until ? ` until ${dateTime(shift.until)}` : ""}.`,
     next?.person && [" The backup is ", h("bdi", namesOn(names, next)), "."],
-    absent.map(({ person }) => [" ", badge("warning", `${nameIn(names, person)} is away`)]),
   );
 }
 

@@ -35,7 +35,7 @@ import { concurrentEditView, storedFormView } from "../settings/stored_form.js";
  * @property {(directory: Directory) => Value} blank
  * @property {(form: Form, directory: Directory) => Child} fields They change the form in place.
  * @property {(stored: Value) => Value} [read] Returns the value as the form edits it.
- * @property {(value: Value) => Value} [write] Its inverse. Throws an ApiError.
+ * @property {(value: Value, form: Form) => Value} [write] Its inverse. Throws an ApiError.
  * @property {(form: Form) => string} [suggestName] If set, the user need not give a name.
  * @property {(preview: any, form: Form, directory: Directory) => Child} [preview] Shows the answer
  *   of the preview route.
@@ -161,10 +161,13 @@ export class EntryEditor {
    * @param {Directory} directory
    */
   #previewView(form, directory) {
-    const { preview: view, section } = this.#kind;
+    const { preview: view, section, write } = this.#kind;
     if (!view) return null;
     const path = `/${section}/${this.#name === NEW ? "-" : this.#name}/preview`;
-    const options = () => ({ body: forms.get(this.#draft)?.value ?? {}, signal: this.#signal });
+    const options = () => {
+      const latest = forms.get(this.#draft) ?? form;
+      return { body: write?.(latest.value, latest) ?? latest.value, signal: this.#signal };
+    };
     const preview = (this.#preview ??= new Resource(this.#signal, () =>
       request("POST", path, options()),
     ));
@@ -189,7 +192,7 @@ export class EntryEditor {
     const name = this.#name === NEW ? nameFrom(typed, section === "people") : this.#name;
     const save = async () => {
       if (!name) throw new ApiError(400, NAME_RULE);
-      const entry = value && { ...(write?.(value) ?? value) };
+      const entry = value && { ...(write?.(value, form) ?? value) };
       if (entry && !suggestName && typed.trim() !== name) entry.name = typed.trim();
       const body = { [section]: { [name]: entry } };
       const deleted = value ? "" : `the ${noun} ${name}`;

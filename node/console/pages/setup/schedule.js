@@ -4,7 +4,7 @@ import { managedTeams } from "../../api/directory.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { dateTime, localInputText, nameList } from "../../ui/format.js";
-import { banner, button, checkbox, field, select } from "../../ui/widgets.js";
+import { banner, checkbox, field, select } from "../../ui/widgets.js";
 import { dayStart, nameIn, namesOn, peopleOn, shiftList } from "../on_call/calendar.js";
 import { fold } from "../on_call/fold.js";
 import { timeWithin } from "../on_call/lanes.js";
@@ -17,6 +17,8 @@ import { DAYS, browserZone, hoursFields, peopleField, teamField, zoneField } fro
 
 const UNITS = ["hours", "days", "weeks", "months"].map((unit) => [unit, unit]);
 const WORKING_HOURS = { days: DAYS.slice(0, 5), from: "09:00", to: "17:00" };
+// A key of the form's layers. Several can have the same start, and the user can reorder them.
+const STORED_PLACE = "stored_place";
 
 /**
  * A manager's new entry must belong to their team.
@@ -88,38 +90,28 @@ function layerView(layer, directory, isFirst) {
 }
 
 /**
- * Returns the rotations whose people have been edited, each with its stored version.
+ * Returns the schedule with each rotation's new people as an edit, which keeps the running turn.
+ * @param {Value} value
  * @param {Form} form
- * @returns {Value[][]}
+ * @returns {Value}
  */
-function editedRotations({ value, before }) {
-  const people = (/** @type {Value} */ layer) => JSON.stringify(rotationOf(layer).participants);
-  return value.layers.flatMap((/** @type {Value} */ layer) => {
-    const old = before.layers.find((/** @type {Value} */ { start }) => start === layer.start);
-    return old && layer.edits?.length === old.edits?.length && people(old) !== people(layer)
-      ? [[layer, old]]
-      : [];
-  });
-}
-
-/**
- * Records the new people as an edit, which takes effect after the running turn.
- * @param {Form} form
- */
-function keepRunningTurn(form) {
+function keepingRunningTurn(value, { before, isNew }) {
   const at = new Date().toISOString().replace(/\.\d+/, "");
-  for (const [layer, old] of editedRotations(form)) {
+  const kept = structuredClone(value);
+  for (const layer of kept.layers) {
     const { participants } = rotationOf(layer);
-    rotationOf(layer).participants = [...rotationOf(old).participants];
+    const old = before.layers[layer[STORED_PLACE]];
+    delete layer[STORED_PLACE];
+    if (isNew || !old || old.start !== layer.start) continue;
+    if (JSON.stringify(participants) === JSON.stringify(rotationOf(old).participants)) continue;
+    rotationOf(layer).participants = rotationOf(old).participants;
     layer.edits = [...(layer.edits ?? []), { at, participants }];
   }
+  return kept;
 }
 
-/**
- * @param {SchedulePreview} preview
- * @param {Form} form
- */
-function changeView({ on_call: duty, on_call_before: before, names }, form) {
+/** @param {SchedulePreview} preview */
+function changeView({ on_call: duty, on_call_before: before, names }) {
   const { person, until } = duty;
   const name = namesOn(names, duty);
   const s = peopleOn(duty).length > 1 ? "" : "s";
@@ -128,21 +120,12 @@ function changeView({ on_call: duty, on_call_before: before, names }, form) {
     const text = `${name} ${before ? `stay${s}` : "will be"} on call${end}.`;
     return banner(person ? "info" : "warning", person ? "info" : "alert", "", text);
   }
-  const keep = { class: "compact", onclick: () => keepRunningTurn(form) };
-  return banner(
-    "warning",
-    "alert",
-    "Saving changes who is on call now.",
-    `${name} take${s} over from ${namesOn(names, before)}${end}. `,
-    before.person && editedRotations(form).length > 0 && button("Keep the running turn", keep),
-  );
+  const text = `${name} take${s} over from ${namesOn(names, before)}${end}.`;
+  return banner("warning", "alert", "Saving changes who is on call now.", text);
 }
 
-/**
- * @param {SchedulePreview} preview
- * @param {Form} form
- */
-function previewView(preview, form) {
+/** @param {SchedulePreview} preview */
+function previewView(preview) {
   const { shifts, backup = [], unreachable = [], names } = preview;
   const loaded = { start: new Date(0).toJSON(), end: shifts[shifts.length - 1].end };
   /** @param {Shift} shift */
@@ -153,7 +136,7 @@ function previewView(preview, form) {
     h(
       "div.card-body.stack.tight",
       { role: "status" },
-      changeView(preview, form),
+      changeView(preview),
       lost && banner("danger", "alert", `${lost} cannot be paged.`, remedy),
     ),
     h(
@@ -193,6 +176,14 @@ export const SCHEDULE = {
         }),
       ),
   ],
+  read: (stored) => ({
+    ...stored,
+    layers: stored.layers.map((/** @type {Value} */ layer, /** @type {number} */ place) => ({
+      ...layer,
+      [STORED_PLACE]: place,
+    })),
+  }),
+  write: keepingRunningTurn,
   preview: previewView,
   saved: async (_, name) => `/on-call?schedule=${name}`,
 };

@@ -200,7 +200,7 @@ constexpr Verb kVerbTable[] = {
     {Section::kPaging, Shape::kPager, "shifts", "", "shifts", "List your next duties."},
     {Section::kPaging, Shape::kPager, "away", "", "away 2 aug to 16 aug;away end",
      "Say when you are away, and ask for cover.",
-     "Both days are included. Pages skip you then, while someone else can be paged. `away` alone "
+     "Both days are included. You are paged then only if nobody else can be. `away` alone "
      "lists your absences."},
     {Section::kPaging, Shape::kPager, "maintenance", "", "maintenance;maintenance NAME 1h",
      "List the maintenance windows, or hold a service's pages."},

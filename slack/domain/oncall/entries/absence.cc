@@ -20,6 +20,13 @@ WrittenAbsence::Time read_absence_time(const ValueReader& value, bool is_end) {
 
 }  // namespace
 
+std::vector<Interval> times_of(const std::vector<Absence>& absences) {
+  std::vector<Interval> times;
+  times.reserve(absences.size());
+  for (const Absence& one : absences) times.emplace_back(one.start, one.end);
+  return without_overlaps(std::move(times));
+}
+
 Interval WrittenAbsence::in(Zone& zone) const {
   const auto instant = [&](const Time& time) {
     const auto* local = std::get_if<LocalTime>(&time);

@@ -134,6 +134,28 @@ std::set<std::string> Schedule::zones() const {
   return all;
 }
 
+Schedule Schedule::as_planned() const {
+  Schedule planned = *this;
+  planned.away.clear();
+  return planned;
+}
+
+std::vector<Interval> Schedule::times_away(const std::string& person) const {
+  const auto absences = away.find(person);
+  if (absences == away.end()) return {};
+  std::vector<Interval> times;
+  for (const Absence& absence : absences->second) {
+    std::vector<Interval> taken;
+    for (const Override& one : overrides) {
+      if (one.person == person && std::ranges::contains(one.despite, absence.id))
+        taken.emplace_back(one.start, one.end);
+    }
+    times.append_range(
+        times_without({{absence.start, absence.end}}, without_overlaps(std::move(taken))));
+  }
+  return without_overlaps(std::move(times));
+}
+
 void Schedule::rename_people(const std::function<std::string(const std::string&)>& rename) {
   for_each_participant(*this, [&](std::string& person) { person = rename(person); });
   for (Override& one : overrides) {
@@ -142,6 +164,8 @@ void Schedule::rename_people(const std::function<std::string(const std::string&)
   }
   for (const auto& [person, since] : std::exchange(deactivated, {}))
     deactivated[rename(person)] = since;
+  for (auto& [person, absences] : std::exchange(away, {}))
+    away[rename(person)] = std::move(absences);
 }
 
 Schedule read_schedule(const ValueReader& root) {

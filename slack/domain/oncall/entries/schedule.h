@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
+#include "slack/domain/oncall/entries/absence.h"
 #include "slack/domain/oncall/entries/hours.h"
 
 namespace slack::oncall {
@@ -62,14 +63,24 @@ struct Override {
   std::string id{};
   bool adds = false;    // The person joins those who are on call.
   std::string layer{};  // If set, it changes only the layer of that name.
+  // The ids of the absences that the person already had when they took this shift themselves.
+  std::vector<std::string> despite{};
 
   // Overrides are applied in this order.
   [[nodiscard]] auto rank() const { return std::tie(order, id); }
 
   static auto fields(auto& self) {
     return std::tie(self.person, self.start, self.end, self.replaces, self.order, self.by,
-                    self.adds);
+                    self.adds, self.despite);
   }
+};
+
+struct Shift {
+  crdt::WallTime start;
+  crdt::WallTime end;
+  People people;
+
+  bool operator==(const Shift&) const = default;
 };
 
 struct Schedule {
@@ -80,11 +91,19 @@ struct Schedule {
   std::string persona{};      // The emoji whose pair the person on call shows.
   std::string slack_group{};  // The id or the handle of a user group that follows it.
   bool is_of_next = false;    // Its shifts have the next people of the rotation instead.
+  std::map<std::string, std::vector<Absence>> away{};  // By person.
+  // Where these have a shift, it counts instead of all of the above. See add_past().
+  std::vector<Shift> past{};
+  std::vector<Shift> past_of_next{};
 
   // Everyone whom its layers and overrides name, without repeats.
   [[nodiscard]] std::vector<std::string> people() const;
   // Its own, and those of its layers.
   [[nodiscard]] std::set<std::string> zones() const;
+  // Returns the schedule as it would be if nobody were away.
+  [[nodiscard]] Schedule as_planned() const;
+  // Returns the person's absences, without the shifts that they have taken despite them.
+  [[nodiscard]] std::vector<Interval> times_away(const std::string& person) const;
   void rename_people(const std::function<std::string(const std::string&)>& rename);
 };
 

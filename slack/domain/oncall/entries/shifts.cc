@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include <ranges>
 #include "slack/domain/oncall/entries/turns.h"
 
 namespace slack::oncall {
@@ -14,31 +15,58 @@ namespace {
 
 using crdt::WallTime;
 
+// When people can be on call: until their deactivation, and outside the times that are left out.
+class Presence {
+ public:
+  explicit Presence(const Schedule& schedule) : deactivated_(schedule.deactivated) {}
+
+  void leave_out(const std::string& person, const std::vector<Interval>& times) {
+    if (times.empty()) return;
+    std::vector<Interval>& all = left_out_[person];
+    all.append_range(times);
+    all = without_overlaps(std::move(all));
+  }
+
+  [[nodiscard]] std::vector<Interval> left_out(const std::string& person, Interval within) const {
+    const auto found = left_out_.find(person);
+    if (found == left_out_.end()) return {};
+    return common_times({within}, found->second);
+  }
+
+  void for_each_time(const std::string& person, Interval within, const auto& visit) const {
+    if (const auto gone = deactivated_.find(person); gone != deactivated_.end())
+      within.second = std::min(within.second, gone->second);
+    if (within.first >= within.second) return;
+    const auto found = left_out_.find(person);
+    if (found == left_out_.end()) return visit(within);
+    for (const Interval& time : times_without({within}, found->second)) visit(time);
+  }
+
+ private:
+  const std::map<std::string, WallTime>& deactivated_;
+  std::map<std::string, std::vector<Interval>> left_out_;
+};
+
 // Who is on call over a range of time.
 class Coverage {
  public:
-  Coverage(const Schedule& schedule, Interval range)
-      : schedule_(schedule), range_(range), people_{{range.first, {}}, {range.second, {}}} {}
+  explicit Coverage(Interval range)
+      : range_(range), people_{{range.first, {}}, {range.second, {}}} {}
 
   void add(Interval interval, const std::string& person) {
-    change(while_active(interval, person), [&](People& people) {
+    change(interval, [&](People& people) {
       if (!person.empty() && !std::ranges::contains(people, person)) people.push_back(person);
     });
   }
 
-  // Applies the part of the override that lies within `interval`.
-  void apply(const Override& one, Interval interval) {
+  void assign(Interval interval, const People& others) {
+    change(interval, [&](People& people) { people = others; });
+  }
+
+  // Applies the part of the override that lies within `interval`, while its person is present.
+  void apply(const Override& one, Interval interval, const Presence& presence) {
     interval = {std::max(interval.first, one.start), std::min(interval.second, one.end)};
-    if (one.adds) return add(interval, one.person);
-    change(while_active(interval, one.person), [&](People& people) {
-      if (one.replaces.empty()) {
-        people.assign(one.person.empty() ? 0 : 1, one.person);
-      } else if (one.replaces != one.person) {
-        const bool is_new = !one.person.empty() && !std::ranges::contains(people, one.person);
-        if (is_new) std::ranges::replace(people, one.replaces, one.person);
-        std::erase(people, one.replaces);
-      }
-    });
+    presence.for_each_time(one.person, interval, [&](Interval time) { apply(one, time); });
   }
 
   void add_all(const Coverage& other) {
@@ -50,7 +78,7 @@ class Coverage {
   // Where `other` has someone, they replace everyone here.
   void cover_with(const Coverage& other) {
     other.for_each_shift([&](Interval shift, const People& others) {
-      if (!others.empty()) change(shift, [&](People& people) { people = others; });
+      if (!others.empty()) assign(shift, others);
     });
   }
 
@@ -71,6 +99,19 @@ class Coverage {
     return all;
   }
 
+  // REQUIRES that `within` lies within the range.
+  [[nodiscard]] std::vector<Interval> times_on_call(const std::string& person,
+                                                    Interval within) const {
+    std::vector<Interval> times;
+    for (auto part = std::prev(people_.upper_bound(within.first)); part->first < within.second;
+         ++part) {
+      if (std::ranges::contains(part->second, person))
+        times.emplace_back(std::max(part->first, within.first),
+                           std::min(std::next(part)->first, within.second));
+    }
+    return times;
+  }
+
   [[nodiscard]] bool has_gap() const {
     return std::any_of(people_.begin(), std::prev(people_.end()),
                        [](const auto& part) { return part.second.empty(); });
@@ -89,11 +130,17 @@ class Coverage {
     }
   }
 
-  [[nodiscard]] Interval while_active(Interval interval, const std::string& person) const {
-    const auto gone = schedule_.deactivated.find(person);
-    if (gone != schedule_.deactivated.end())
-      interval.second = std::min(interval.second, gone->second);
-    return interval;
+  void apply(const Override& one, Interval interval) {
+    if (one.adds) return add(interval, one.person);
+    change(interval, [&](People& people) {
+      if (one.replaces.empty()) {
+        people.assign(one.person.empty() ? 0 : 1, one.person);
+      } else if (one.replaces != one.person) {
+        const bool is_new = !one.person.empty() && !std::ranges::contains(people, one.person);
+        if (is_new) std::ranges::replace(people, one.replaces, one.person);
+        std::erase(people, one.replaces);
+      }
+    });
   }
 
   void change(Interval interval, const auto& edit) {
@@ -111,7 +158,6 @@ class Coverage {
     }
   }
 
-  const Schedule& schedule_;
   Interval range_;
   std::map<WallTime, People> people_;  // By the time from which they are on call.
 };
@@ -120,8 +166,9 @@ class Coverage {
 class Rotation {
  public:
   // REQUIRES that `range` begins no earlier than the layer.
-  Rotation(const Layer& layer, Zone& zone, Interval range)
+  Rotation(const Layer& layer, const Presence& presence, Zone& zone, Interval range)
       : layer_(layer),
+        presence_(presence),
         turns_(layer, zone),
         range_(range),
         open_(open_intervals(layer.restrictions, zone, range)),
@@ -137,19 +184,45 @@ class Rotation {
       const std::int64_t turn = turns_.at(time);
       WallTime end = std::min(turns_.start_of(turn + 1), range_.second);
       if (edit != layer_.edits.end()) end = std::min(end, edit->at);
-      const People& people = people_->at((position_in(turn) + ahead) % people_->size());
+      const std::size_t position = position_in(turn) + ahead;
       const WallTime duty_end = std::min(end, turns_.end_of(turn));
       for (auto open = first_open_after(time); open != open_.end() && open->first < duty_end;
            ++open) {
         const Interval slot{std::max(open->first, time), std::min(open->second, duty_end)};
-        for (const std::string& person : people) coverage.add(slot, person);
-        for (const Override* one : overrides) coverage.apply(*one, slot);
+        fill(coverage, slot, position);
+        for (const Override* one : overrides) coverage.apply(*one, slot, presence_);
       }
       time = end;
     }
   }
 
  private:
+  [[nodiscard]] const People& turn_at(std::size_t position) const {
+    return people_->at(position % people_->size());
+  }
+
+  void fill(Coverage& coverage, Interval slot, std::size_t position) const {
+    for (const std::string& person : turn_at(position))
+      presence_.for_each_time(person, slot, [&](Interval time) { coverage.add(time, person); });
+    for (const std::string& person : turn_at(position))
+      stand_in(coverage, presence_.left_out(person, slot), position);
+  }
+
+  // Gives each vacant time to the next person who is present, and not in this turn already.
+  void stand_in(Coverage& coverage, std::vector<Interval> vacant, std::size_t position) const {
+    for (std::size_t ahead = 1; ahead < people_->size() && !vacant.empty(); ++ahead) {
+      for (const std::string& person : turn_at(position + ahead)) {
+        std::vector<Interval> taken;
+        const auto take = [&](Interval time) {
+          taken.append_range(times_without({time}, coverage.times_on_call(person, time)));
+        };
+        for (const Interval& time : vacant) presence_.for_each_time(person, time, take);
+        for (const Interval& time : taken) coverage.add(time, person);
+        vacant = times_without(vacant, taken);
+      }
+    }
+  }
+
   [[nodiscard]] std::vector<Interval>::const_iterator first_open_after(WallTime time) const {
     return std::ranges::upper_bound(open_, time, {}, &Interval::second);
   }
@@ -183,6 +256,7 @@ class Rotation {
   }
 
   const Layer& layer_;
+  const Presence& presence_;
   Turns turns_;
   Interval range_;
   std::vector<Interval> open_;
@@ -202,14 +276,14 @@ std::vector<const Override*> overrides_for(const Schedule& schedule, const std::
   return found;
 }
 
-Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, Interval range,
-                     std::size_t ahead) {
-  Coverage coverage(schedule, range);
+Coverage coverage_of(const Layer& layer, const Schedule& schedule, const Presence& presence,
+                     Zone& zone, Interval range, std::size_t ahead) {
+  Coverage coverage(range);
   const LocalTime begins = std::max(layer.start, layer.effective_from.value_or(layer.start));
   range.first = std::max(range.first, zone.instant(begins));
   if (layer.end) range.second = std::min(range.second, zone.instant(*layer.end));
   if (range.first >= range.second) return coverage;
-  Rotation(layer, zone, range)
+  Rotation(layer, presence, zone, range)
       .cover(
           coverage,
           layer.name.empty() ? std::vector<const Override*>() : overrides_for(schedule, layer.name),
@@ -217,11 +291,11 @@ Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, I
   return coverage;
 }
 
-Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval range,
-                     std::size_t ahead) {
+Coverage coverage_of(const Schedule& schedule, const Presence& presence, const ZoneLookup& zones,
+                     Interval range, std::size_t ahead) {
   std::map<std::string, Zone> known;
-  Coverage all(schedule, range);
-  Coverage level(schedule, range);  // Of the layers that are on call together.
+  Coverage all(range);
+  Coverage level(range);  // Of the layers that are on call together.
   for (const Layer& layer : schedule.layers) {
     if (!layer.with_previous) {
       all.cover_with(level);
@@ -229,17 +303,50 @@ Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval
     }
     const std::string& name = layer.zone.empty() ? schedule.zone : layer.zone;
     Zone& zone = known.try_emplace(name, name, zones).first->second;
-    level.add_all(coverage_of(layer, schedule, zone, range, ahead));
+    level.add_all(coverage_of(layer, schedule, presence, zone, range, ahead));
   }
   all.cover_with(level);
-  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, range);
+  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, range, presence);
   return all;
 }
 
-// Takes the first of the following participants who is active and not on call already. An override
+std::vector<Interval> times_replaced(const Schedule& schedule, const std::string& person) {
+  std::vector<Interval> times;
+  for (const Override& one : schedule.overrides) {
+    if (one.replaces == person) times.emplace_back(one.start, one.end);
+  }
+  return without_overlaps(std::move(times));
+}
+
+// Leaves out those who are away. An override can replace only someone who has a place, so a person
+// with cover keeps theirs, unless they would be on call in the end. That happens if the colleague
+// is away too. Each pass leaves out more, so the loop ends.
+Coverage coverage_of(const Schedule& schedule, const ZoneLookup& zones, Interval range,
+                     std::size_t ahead) {
+  Presence presence(schedule);
+  std::vector<std::pair<std::string, Interval>> covered;
+  for (const std::string& person : std::views::keys(schedule.away)) {
+    const std::vector<Interval> away = common_times({range}, schedule.times_away(person));
+    const std::vector<Interval> replaced = times_replaced(schedule, person);
+    presence.leave_out(person, times_without(away, replaced));
+    for (const Interval& time : common_times(away, replaced)) covered.emplace_back(person, time);
+  }
+  for (;;) {
+    Coverage coverage = coverage_of(schedule, presence, zones, range, ahead);
+    bool has_absent = false;
+    for (const auto& [person, time] : covered) {
+      const std::vector<Interval> on_call = coverage.times_on_call(person, time);
+      presence.leave_out(person, on_call);
+      has_absent |= !on_call.empty();
+    }
+    if (!has_absent) return coverage;
+  }
+}
+
+// Takes the first of the following participants who is present and not on call already. An override
 // that replaces a named person also replaces them here, because they are away. Where a layer has
 // nobody else, it takes the layers below, beginning with the person whose turn it is there.
-std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, Interval range) {
+Coverage coverage_of_next(Schedule schedule, const ZoneLookup& zones, Interval range) {
   const Coverage on_call = coverage_of(schedule, zones, range, 0);
   std::erase_if(schedule.overrides, [](const Override& one) { return one.replaces.empty(); });
   std::size_t longest = 0;
@@ -248,32 +355,35 @@ std::vector<Shift> shifts_of_next(Schedule schedule, const ZoneLookup& zones, In
     for (const RotationEdit& edit : layer.edits)
       longest = std::max(longest, edit.participants.size());
   }
-  Coverage next(schedule, range);
-  const auto fill_gaps = [&](const Schedule& layers, std::size_t first, const Coverage& absent) {
+  Coverage next(range);
+  const auto fill_gaps = [&](const Schedule& layers, std::size_t first, const Coverage& excluded) {
     for (std::size_t ahead = first; ahead <= longest && next.has_gap(); ++ahead) {
       Coverage further = coverage_of(layers, zones, range, ahead);
       further.remove_all(on_call);
-      further.remove_all(absent);
+      further.remove_all(excluded);
       further.cover_with(next);
       next.cover_with(further);
     }
   };
   fill_gaps(schedule, 1, on_call);
-  if (schedule.layers.size() < 2 || !next.has_gap()) return next.shifts();
+  if (schedule.layers.size() < 2 || !next.has_gap()) return next;
   const Coverage usual = coverage_of(schedule, zones, range, 0);  // An override may stand in.
   for (Schedule below = schedule; below.layers.size() > 1;) {
     below.layers.pop_back();
     fill_gaps(below, 0, usual);
   }
-  return next.shifts();
+  return next;
 }
 
 }  // namespace
 
 std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones, WallTime from,
                                   WallTime to) {
-  return schedule.is_of_next ? shifts_of_next(schedule, zones, {from, to})
-                             : coverage_of(schedule, zones, {from, to}, 0).shifts();
+  Coverage coverage = schedule.is_of_next ? coverage_of_next(schedule, zones, {from, to})
+                                          : coverage_of(schedule, zones, {from, to}, 0);
+  for (const Shift& shift : schedule.is_of_next ? schedule.past_of_next : schedule.past)
+    coverage.assign({shift.start, shift.end}, shift.people);
+  return coverage.shifts();
 }
 
 std::vector<Shift> shifts_by_person(const std::vector<Shift>& shifts) {

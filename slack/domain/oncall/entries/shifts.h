@@ -12,14 +12,6 @@ namespace slack::oncall {
 
 inline constexpr std::chrono::days kLookAhead{70};
 
-struct Shift {
-  crdt::WallTime start;
-  crdt::WallTime end;
-  People people;
-
-  bool operator==(const Shift&) const = default;
-};
-
 // Returns shifts that cover [from, to) without gaps. Neighbors have different people.
 // REQUIRES from < to.
 [[nodiscard]] std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones,

@@ -18,9 +18,13 @@ class Turns {
  public:
   Turns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone) {}
 
-  [[nodiscard]] crdt::WallTime start_of(std::int64_t turn) const { return instant(local_start_of(turn)); }
+  [[nodiscard]] crdt::WallTime start_of(std::int64_t turn) const {
+    return instant(local_start_of(turn));
+  }
 
-  [[nodiscard]] crdt::WallTime end_of(std::int64_t turn) const { return instant(local_end_of(turn)); }
+  [[nodiscard]] crdt::WallTime end_of(std::int64_t turn) const {
+    return instant(local_end_of(turn));
+  }
 
   // REQUIRES time >= start_of(0).
   [[nodiscard]] std::int64_t at(crdt::WallTime time) const {
@@ -65,8 +69,8 @@ class IdleTurns {
   // REQUIRES restrictions.
   IdleTurns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone), turns_(layer, zone) {
     Zone clock("UTC", [](const std::string&, crdt::WallTime) { return std::chrono::seconds(0); });
-    open_ =
-        open_intervals(layer.restrictions, clock, {crdt::WallTime(), crdt::WallTime(std::chrono::weeks(2))});
+    open_ = open_intervals(layer.restrictions, clock,
+                           {crdt::WallTime(), crdt::WallTime(std::chrono::weeks(2))});
   }
 
   // Excludes `end`.

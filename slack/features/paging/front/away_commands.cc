@@ -61,14 +61,16 @@ struct DutyDesk {
 
   void refuse(const crdt::Error& error) { out.line(capitalized(escape(error.message)) + '.'); }
 
-  void write_duties(const Duties& duties, bool marks_absences) {
-    for (const Duty& duty : std::span(duties).first(std::min(duties.size(), kRepliedDutiesMax))) {
-      const bool is_step = duty.kind == Duty::Kind::kStep;
-      const bool is_open = marks_absences && !is_step && !uncovered_parts(setup, {duty}).empty();
-      out.line(crdt::concat("• ", capitalized(escape(duty_text(setup, duty))),
-                            is_step ? "" : span(duty.start, duty.end),
-                            is_open ? ". *You are away, and have no cover.*" : ""));
-    }
+  // A duty that ends at `horizon` may go on.
+  std::string times_of_duty(const Duty& duty, crdt::WallTime horizon) {
+    if (duty.kind == Duty::Kind::kStep) return "";
+    const auto end = duty.end == horizon ? real_end_of(setup, duty) : duty.end;
+    return end ? span(duty.start, *end) : " from " + local_time(duty.start);
+  }
+
+  void write_duties(const Duties& duties, crdt::WallTime horizon = crdt::WallTime::max()) {
+    for (const Duty& duty : std::span(duties).first(std::min(duties.size(), kRepliedDutiesMax)))
+      out.line("• " + capitalized(escape(duty_text(setup, duty))) + times_of_duty(duty, horizon));
     if (duties.size() > kRepliedDutiesMax)
       out.last_line("… and " + std::to_string(duties.size() - kRepliedDutiesMax) + " more.");
   }
@@ -76,7 +78,7 @@ struct DutyDesk {
   void list_duties() {
     const Duties duties = duties_of(setup, user, {now, now + kLookAhead});
     out.line(duties.empty() ? "You have no duty in the next ten weeks." : "Your next duties:");
-    write_duties(duties, true);
+    write_duties(duties, now + kLookAhead);
   }
 
   [[nodiscard]] std::vector<Absence> coming() const {
@@ -142,7 +144,7 @@ struct DutyDesk {
       write_absence(absence);
       const Duties duties = duties_during(setup, user, absence);
       out.line(duties.empty() ? "You have no duty in that time." : "Your duties in that time:");
-      write_duties(duties, false);
+      write_duties(duties);
       asks_for_cover |=
           !absence.is_in_entry &&
           std::ranges::count(duties, Duty::Kind::kStep, &Duty::kind) < std::ssize(duties);
@@ -150,7 +152,9 @@ struct DutyDesk {
     }
     if (asks_for_cover)
       out.last_line("I'm asking your colleagues for cover, and will tell you who takes it.");
-    out.footer("Pages skip you then, while someone else can be paged.");
+    out.footer(
+        "Without cover, the next person of the rotation takes your place. You are paged only if "
+        "nobody else can be.");
   }
 
   void end(const std::string& id) {

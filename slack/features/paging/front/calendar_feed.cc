@@ -12,6 +12,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/lifetimes.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/send/tickets.h"
 
@@ -132,8 +133,9 @@ RouteResponse get_calendar_feed(const OnCallRequest& call) {
                      calendar_line("X-WR-CALNAME", chosen.empty() ? "On call" : chosen);
   const crdt::WallTime today = std::chrono::floor<std::chrono::days>(call.setup.peer().now);
   const Interval range{today - kFeedLooksBack, today + kLookAhead};
-  const auto schedule = chosen.empty() ? std::nullopt : call.setup.schedule(chosen);
+  auto schedule = chosen.empty() ? std::nullopt : call.setup.schedule(chosen);
   if (!schedule && !chosen.empty()) return error_response(404, "there is no such schedule");
+  if (schedule) add_past(call.setup, chosen, *schedule);
   body += duty_events(call,
                       schedule ? duties_in_schedule(call.setup, chosen, *schedule, range)
                                : duties_of(call.setup, user, range),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include <functional>
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -10,6 +11,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/entries/spelling.h"
 #include "slack/domain/oncall/entries/values.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/swaps.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/front/contact_api.h"
@@ -40,12 +42,33 @@ OrDenial<std::string> managed_person_in_path(const OnCallRequest& call) {
                 "only operators and their team's managers can change another person's absences");
 }
 
+Interval rest_of(OnCallSetup& setup, const Absence& absence) {
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);
+  return {std::max(absence.start, now), absence.end};
+}
+
+Duties duties_left_by(OnCallSetup& setup, const std::string& user, Interval range) {
+  range.first = std::max<crdt::WallTime>(
+      range.first, std::chrono::floor<std::chrono::seconds>(setup.peer().now));
+  Duties left;
+  if (setup.absences(user).empty()) return left;
+  for (const std::string& name : schedules_naming(setup, user))
+    left.append_range(
+        left_in_schedule(setup, name, setup.schedule(name).value_or(Schedule()), range));
+  std::erase_if(left, [&](const Duty& one) { return one.person != user; });
+  std::ranges::stable_sort(left, {}, &Duty::start);
+  return left;
+}
+
 // A manager can add anyone to their team, which must not change whom another team pages.
 std::optional<Denial> why_not_managed(const OnCallRequest& call, const std::string& user,
                                       const Absence& absence) {
   if (user == call.caller.user || call.caller.role == Role::kOperator) return std::nullopt;
   Teams teams(call.setup);
-  for (const Duty& duty : duties_during(call.setup, user, absence)) {
+  Duties duties = duties_during(call.setup, user, absence);
+  // They may also stand in for someone.
+  duties.append_range(duties_of(call.setup, user, rest_of(call.setup, absence)));
+  for (const Duty& duty : duties) {
     if (teams.may_edit(call.caller, duty.family(), duty.entry)) continue;
     return Denial(
         403,
@@ -72,7 +95,7 @@ class DutyWriter {
  public:
   explicit DutyWriter(const OnCallRequest& call) : call_(call) {}
 
-  nlohmann::json list(const Duties& duties, const std::vector<Interval>& away) {
+  nlohmann::json list(const Duties& duties, const std::function<bool(const Duty&)>& is_away) {
     nlohmann::json out = nlohmann::json::array();
     for (const Duty& duty : duties) {
       const bool is_step = duty.kind == Duty::Kind::kStep;
@@ -84,22 +107,22 @@ class DutyWriter {
            {"text", capitalized(duty_text(call_.setup, duty))},
            {"start", timestamp_text(duty.start)},
            {"end", timestamp_text(duty.end)},
-           {"away", !common_times({{duty.start, duty.end}}, away).empty()},
-           {"swap", text_or_null(is_step ? "" : open_request_for(duty))}});
+           {"away", is_away(duty)},
+           {"swap", text_or_null(is_step ? "" : open_request_for(duty, is_away(duty)))}});
     }
     return out;
   }
 
  private:
-  std::string open_request_for(const Duty& duty) {
+  std::string open_request_for(const Duty& duty, bool is_away) {
     const auto [known, is_new] = swaps_.try_emplace(duty.entry);
     if (is_new) {
       const Schedule schedule = call_.setup.schedule(duty.entry).value_or(Schedule());
       known->second = Swaps(call_.context, call_.setup, duty.entry, schedule).all();
     }
     for (const Swap& swap : known->second) {
-      if (swap.is_open() && swap.person == duty.person && swap.start < duty.end &&
-          duty.start < swap.end)
+      if (swap.is_open() && (is_away || !swap.is_absence) && swap.person == duty.person &&
+          swap.start < duty.end && duty.start < swap.end)
         return swap.id;
     }
     return "";
@@ -130,8 +153,7 @@ std::string zone_or_utc(OnCallSetup& setup, const std::string& user) {
 }  // namespace
 
 Duties duties_during(OnCallSetup& setup, const std::string& user, const Absence& absence) {
-  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(setup.peer().now);
-  return duties_of(setup, user, {std::max(absence.start, now), absence.end});
+  return planned_duties_of(setup, user, rest_of(setup, absence));
 }
 
 RouteResponse get_own_shifts(const OnCallRequest& call) {
@@ -156,13 +178,19 @@ RouteResponse get_duties(const OnCallRequest& call) {
   for (const Absence& one : absences) {
     if (one.end > call.setup.peer().now) away.push_back(absence_json(one));
   }
-  auto duties = DutyWriter(call).list(duties_of(call.setup, *user, *range), times_of(absences));
+  DutyWriter writer(call);
+  auto duties = writer.list(duties_of(call.setup, *user, *range), [&](const Duty& duty) {
+    return duty.kind == Duty::Kind::kStep &&
+           !common_times({{duty.start, duty.end}}, times_of(absences)).empty();
+  });
+  auto left = writer.list(duties_left_by(call.setup, *user, *range), [](auto&) { return true; });
   if (call.setup.incomplete())
     return error_response(503, "this peer is repairing a schedule; try another peer");
   return json_response({{"person", *user},
                         {"name", call.setup.label(*user)},
                         {"zone", zone_or_utc(call.setup, *user)},
                         {"duties", std::move(duties)},
+                        {"needs_cover", std::move(left)},
                         {"away", std::move(away)}});
 }
 
@@ -198,7 +226,8 @@ RouteResponse post_absence(const OnCallRequest& call) {
   if (*is_dry) out["id"] = nullptr;
   out["name"] = after.label(*user);
   out["zone"] = zone_name;
-  out["duties"] = DutyWriter(later).list(duties_during(after, *user, *absence), {{start, end}});
+  out["duties"] =
+      DutyWriter(later).list(duties_during(after, *user, *absence), [](auto&) { return true; });
   return json_response(out, *is_dry ? 200 : 201);
 }
 
@@ -233,6 +262,9 @@ RouteResponse put_zone(const OnCallRequest& call) {
     return error_response(400, "$.zone: there is no time zone " + quote_typed(*zone) +
                                    "; expected a name such as Europe/Berlin");
   }
+  // The dates of the absences in their entry move with the zone.
+  if (std::ranges::any_of(call.setup.absences(*user), &Absence::is_in_entry))
+    record_past_of(call.context, *user);
   if (!users::choose_home_zone(call.context, *user, *zone))
     return error_response(503, "this peer could not store the change; try another peer");
   return json_response({{"zone", *zone}});

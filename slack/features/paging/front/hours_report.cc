@@ -8,6 +8,7 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/csv.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/typed_names.h"
 #include "slack/features/paging/front/schedule_api.h"
 
@@ -79,18 +80,25 @@ RouteResponse get_on_call_hours(const OnCallRequest& call) {
     return error_response(400, "to: expected a time within 100 days after `from`");
   const auto key = entry_key(call.context, kScheduleKeys, call.request.query.at("schedule"));
   if (!key) return error_response(400, "schedule: " + key.error().message);
-  const std::string& only = *key;
+  std::set<std::string> names{*key};
+  if (key->empty()) {
+    names.clear();
+    names.insert_range(call.setup.names(kScheduleKeys));
+    names.insert_range(schedules_with_past(call.setup));
+  }
   std::map<std::string, PersonHours> people;
-  for (const std::string& name :
-       only.empty() ? call.setup.names(kScheduleKeys) : std::vector{only}) {
-    const auto schedule = call.setup.schedule(name);
-    if (!schedule) return error_response(404, "there is no schedule " + quote_typed(name));
+  for (const std::string& name : names) {
+    const auto present = call.setup.schedule(name);
+    Schedule schedule = present.value_or(Schedule());
+    add_past(call.setup, name, schedule);
+    if (!present && schedule.past.empty() && !key->empty())
+      return error_response(404, "there is no schedule " + quote_typed(name));
     for (const Shift& shift :
-         shifts_by_person(shifts_between(*schedule, peer.utc_offset, *from, *to))) {
+         shifts_by_person(shifts_between(schedule, peer.utc_offset, *from, *to))) {
       const std::string& own_zone = call.setup.people().profile(shift.people.front()).zone;
       PersonHours& one = people
                              .try_emplace(shift.people.front(),
-                                          PersonHours{own_zone.empty() ? schedule->zone : own_zone})
+                                          PersonHours{own_zone.empty() ? schedule.zone : own_zone})
                              .first->second;
       one.schedules.insert(name);
       one.shifts.emplace_back(shift.start, shift.end);

@@ -18,6 +18,7 @@
 #include "slack/domain/oncall/entries/values.h"
 #include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/oncall/overrides.h"
+#include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/references.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/teams.h"
@@ -95,6 +96,19 @@ nlohmann::json names_json(FeatureContext& context, const std::vector<std::string
     if (!user.empty() && !names(user).empty()) out[user] = names(user);
   }
   return out;
+}
+
+// Includes those who have had a shift since that time, and have been removed.
+People people_since(const Schedule& schedule, crdt::WallTime from) {
+  People people = schedule.people();
+  for (const std::vector<Shift>* past : {&schedule.past, &schedule.past_of_next}) {
+    for (const Shift& shift : *past) {
+      for (const std::string& user : shift.people) {
+        if (shift.end > from && !std::ranges::contains(people, user)) people.push_back(user);
+      }
+    }
+  }
+  return people;
 }
 
 nlohmann::json shifts_json(const std::vector<Shift>& shifts) {
@@ -270,6 +284,7 @@ RouteResponse get_schedule(const OnCallRequest& call) {
   const auto range = range_in_query(call, kGapNotice);
   if (!range) return error_response(400, range.error().message);
   const auto [from, to] = *range;
+  add_past(call.setup, schedule_name_in(call), *schedule);
   Schedule own = *schedule;
   own.is_of_next = false;
   return json_response(
@@ -282,7 +297,7 @@ RouteResponse get_schedule(const OnCallRequest& call) {
        {"overrides", overrides_json(*schedule, from)},
        {"swaps", swaps_json(Swaps(call.context, call.setup, schedule_name_in(call), own))},
        {"people", schedule->people()},
-       {"names", names_json(call.context, schedule->people())},
+       {"names", names_json(call.context, people_since(*schedule, from))},
        {"may_override", may_change(call, *schedule)}});
 }
 
@@ -334,8 +349,9 @@ RouteResponse get_policy_on_call(const OnCallRequest& call) {
 }
 
 RouteResponse get_on_call(const OnCallRequest& call) {
-  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
+  add_past(call.setup, schedule_name_in(call), *schedule);
   const auto at = time_in_query(call, "at", call.setup.peer().now);
   if (!at) return error_response(400, at.error().message);
   return json_response(duty_json(shift_at(*schedule, call.setup.peer().utc_offset, *at)));
@@ -355,6 +371,8 @@ RouteResponse preview_override(const OnCallRequest& call) {
   added->order = UINT64_MAX;
   const Interval range{added->start,
                        std::min<crdt::WallTime>(added->end, added->start + kCalendarSpanMax)};
+  added->despite = absences_waived_by(call.setup, *added);
+  schedule->away[added->person] = call.setup.absences(added->person);
   schedule->overrides.push_back(*std::move(added));
   return json_response(
       {{"shifts",

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <ranges>
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/entries/values.h"
@@ -9,6 +10,8 @@
 
 namespace slack::paging {
 namespace {
+
+constexpr int kSwapDutiesListedMax = 10;
 
 RouteResponse swap_needs_person() {
   return error_response(
@@ -35,8 +38,15 @@ RouteResponse answer_swap(const OnCallRequest& call, bool withdraws) {
 nlohmann::json swaps_json(const Swaps& swaps) {
   nlohmann::json out = nlohmann::json::array();
   for (const Swap& swap : swaps.all()) {
+    nlohmann::json duties = nlohmann::json::array();
+    for (const Duty& duty : swaps.duties_in(swap) | std::views::take(kSwapDutiesListedMax)) {
+      duties.push_back({{"kind", name_of(duty.kind)},
+                        {"start", timestamp_text(duty.start)},
+                        {"end", timestamp_text(duty.end)}});
+    }
     out.push_back(
         {{"id", swap.id},
+         {"duties", std::move(duties)},
          {"person", swap.person},
          {"start", timestamp_text(swap.start)},
          {"end", timestamp_text(swap.end)},

@@ -122,7 +122,7 @@ void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::stri
                     crdt::concat(mention(other),
                                  is_away ? " has marked you as away" : " has ended your absence",
                                  to.span(first.start, first.end),
-                                 is_away ? ". Pages skip you then, while someone else can be paged."
+                                 is_away ? ". You are paged then only if nobody else can be."
                                          : ". Pages reach you as usual."),
                     kDutyNewsFor});
   }
@@ -137,8 +137,8 @@ void tell_duty_news(FeatureContext& context, Outboxes& outboxes, const std::stri
   const bool is_step = first.kind == Duty::Kind::kStep;
   for (const std::string& reader : people_who_can_cover(setup, news)) {
     const Addressee to(context, outboxes, reader);
-    std::string advice = crdt::concat("Pages skip ", reader == user ? "you" : "them",
-                                      " while someone else can be paged. ");
+    std::string advice =
+        crdt::concat(reader == user ? "You" : "They", " are paged only if nobody else can be. ");
     if (is_step) {
       advice += "Add someone else to that step.";
     } else if (to.is_in_slack() && reader != user) {

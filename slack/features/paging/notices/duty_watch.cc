@@ -32,12 +32,26 @@ std::vector<DutyChange> changes_since(OnCallSetup& setup, const std::vector<Duty
   return changes;
 }
 
+// `entries` are those that name the person, and `duties` are what they give them.
+Duties uncovered_duties(OnCallSetup& setup, const std::string& user, const Duties& duties,
+                        const std::set<EntryId>& entries, Interval range) {
+  if (common_times({range}, times_of(setup.absences(user))).empty()) return {};
+  Duties parts = uncovered_steps(setup, duties);
+  for (const EntryId& id : entries) {
+    if (id.family != kScheduleKeys) continue;
+    parts.append_range(
+        uncovered_in_schedule(setup, id.name, setup.schedule(id.name).value_or(Schedule()), range));
+  }
+  std::erase_if(parts, [&](const Duty& one) { return one.person != user; });
+  std::ranges::stable_sort(parts, {}, &Duty::start);
+  return parts;
+}
+
 // Returns all uncovered duties of each absence that has one soon. Lowers `next` to the time at
 // which another absence will.
-Duties uncovered_soon(OnCallSetup& setup, const std::string& user, const Duties& duties,
+Duties uncovered_soon(OnCallSetup& setup, const std::string& user, const Duties& parts,
                       crdt::WallTime& next) {
   const crdt::WallTime now = setup.peer().now;
-  const Duties parts = uncovered_parts(setup, duties);
   Duties soon;
   for (const Absence& absence : setup.absences(user)) {
     // Whether a step is covered also depends on schedules that do not name this person.
@@ -60,9 +74,9 @@ Duties uncovered_soon(OnCallSetup& setup, const std::string& user, const Duties&
 
 // Returns when to look again.
 crdt::WallTime record_uncovered(crdt::Edit& edit, OnCallSetup& setup, const std::string& user,
-                                const Duties& duties, Interval range) {
+                                const Duties& uncovered, Interval range) {
   crdt::WallTime next = crdt::WallTime::max();
-  const DutyTimes present = duty_times(setup, uncovered_soon(setup, user, duties, next), range);
+  const DutyTimes present = duty_times(setup, uncovered_soon(setup, user, uncovered, next), range);
   std::vector<DutyTimes> told = stored_duty_times(edit.document(), kUncoveredDutiesPath);
   if (present.times.empty()) {
     if (!told.empty()) edit.remove(kUncoveredDutiesPath);
@@ -238,6 +252,7 @@ void DutyWatch::examine(Batch& batch, const std::string& user) {
   const Interval range{batch.now, std::min<crdt::WallTime>(
                                       batch.now + kDutiesRecordedFor,
                                       setup.deactivation_of(user).value_or(crdt::WallTime::max()))};
+  const Duties uncovered = uncovered_duties(setup, user, duties, entries_of_[user], range);
   const auto record = context_.copy_of(duty_record_key(user));
   const auto former = context_.copy_of(duty_record_key(setup.people().former_id_of(user)));
   if (!record || !former || setup.incomplete()) return retry();
@@ -266,7 +281,7 @@ void DutyWatch::examine(Batch& batch, const std::string& user) {
       context_.update(duty_record_key(user), setup.peer().now, [&](crdt::Edit& edit) {
         if (is_due || differs) edit.write(kToldDutiesPath, pack(present));
         if (const auto news = duty_news(setup, user, changes)) write_duty_news(edit, *news);
-        next = std::min(next, record_uncovered(edit, setup, user, duties, range));
+        next = std::min(next, record_uncovered(edit, setup, user, uncovered, range));
       });
   if (!is_stored) return retry();
   concerned_.erase(user);

@@ -136,7 +136,6 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
       const bool ends = !own.empty() && own.front().end < now + kLookAhead;
       text = shift_began_text(to.bold(name), ends ? " until " + to.time(own.front().end) : "",
                               others, !to.is_in_slack() || setup.contacts(user).size() > 1) +
-             (setup.is_away(user, now) ? kSkippedWhileAway : "") +
              still_open_text(watch_.firing_for(name));
     }
     const auto latest = announced_.insert_or_assign({name, user}, handoff.number).first;

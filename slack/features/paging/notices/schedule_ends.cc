@@ -23,7 +23,7 @@ struct ToldEnd {
 // Returns the time from which nobody is on call within kLookAhead, unless that has passed.
 std::optional<crdt::WallTime> end_of_shifts(const Schedule& schedule, const PeerView& peer) {
   const std::vector<Shift> shifts =
-      shifts_between(schedule, peer.utc_offset, peer.now, peer.now + kLookAhead);
+      shifts_between(schedule.as_planned(), peer.utc_offset, peer.now, peer.now + kLookAhead);
   if (shifts.size() < 2 || !shifts.back().people.empty()) return std::nullopt;
   return shifts.back().start;
 }

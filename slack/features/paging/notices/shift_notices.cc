@@ -45,8 +45,7 @@ struct ShiftNews {
                   crdt::request_id_of({"ahead", first, pack(shift.start), user})},
                  "Your shift begins in a day",
                  crdt::concat("Your next shift for ", to.bold(name), " begins at ",
-                              to.time(shift.start), ".",
-                              setup.is_away(user, shift.start) ? kSkippedWhileAway : ""),
+                              to.time(shift.start), "."),
                  kShiftAheadNewsFor});
       }
     }
@@ -59,10 +58,11 @@ struct ShiftNews {
     });
   }
 
-  void tell_of_swap(const Swaps& swaps, const Swap& swap) const {
-    const auto shifts = [&](const Addressee& to) {
-      return " in " + to.bold(name) + to.span(swap.start, swap.end);
-    };
+  [[nodiscard]] std::string shifts(const Addressee& to, const Swap& swap) const {
+    return " in " + to.bold(name) + to.span(swap.start, swap.end);
+  }
+
+  void ask_for_cover(const Swaps& swaps, const Swap& swap) const {
     const bool asks = swap.is_open() && now < swap.asked_at + PersonalNotice().news_for;
     const Duties duties = asks ? swaps.duties_in(swap) : Duties();
     for (const std::string& user : asks ? colleagues_in(schedule, setup.peer()) : People()) {
@@ -70,9 +70,9 @@ struct ShiftNews {
           is_away_throughout(duties, user))
         continue;
       const Addressee to(context, outboxes, user);
-      std::string text =
-          crdt::concat("🔁 ", mention(swap.person), swap.is_absence ? " is away, and" : "",
-                       " asks who can cover for them", shifts(to), duties.empty() ? "." : ":");
+      std::string text = crdt::concat(
+          "🔁 ", mention(swap.person), swap.is_absence ? " is away, and" : "",
+          " asks who can cover for them", shifts(to, swap), duties.empty() ? "." : ":");
       for (const Duty& duty :
            std::span(duties).first(std::min(duties.size(), kAskedDutiesNamedMax)))
         text += "\n• " + capitalized(escape(duty_text(setup, duty))) +
@@ -92,7 +92,18 @@ struct ShiftNews {
                .text = std::move(text),
                .console_path = "/on-call?schedule=" + name});
     }
-    // The person who has asked hears of it as a change of their duties.
+  }
+
+  // Someone who is present hears of their cover as a change of their duties.
+  void tell_of_acceptances(const Swap& swap) const {
+    if (swap.is_absence && !swap.is_open()) {
+      const Override& cover = swap.acceptances.front();
+      const Addressee to(context, outboxes, swap.person);
+      to.tell({"swap",
+               {added_at(cover), crdt::request_id_of({"covered", cover.id})},
+               "You have cover",
+               crdt::concat(mention(cover.person), " covers for you", shifts(to, swap), ".")});
+    }
     for (const Override& one : swap.acceptances) {
       const std::string& first = swap.acceptances.front().person;
       if (one.person == first) continue;
@@ -100,7 +111,7 @@ struct ShiftNews {
       to.tell({"swap",
                {added_at(one), crdt::request_id_of({"swapped", one.id, first})},
                "The shift has been taken",
-               crdt::concat(mention(first), " was first to take the shifts", shifts(to),
+               crdt::concat(mention(first), " was first to take the shifts", shifts(to, swap),
                             ", so you are not on call for them.")});
     }
   }
@@ -113,7 +124,10 @@ void announce_coming_shifts(FeatureContext& context, Outboxes& outboxes, OnCallS
   const ShiftNews news{context, outboxes, setup, name, schedule};
   news.tell_ahead();
   const Swaps swaps(context, setup, name, schedule);
-  for (const Swap& swap : swaps.all()) news.tell_of_swap(swaps, swap);
+  for (const Swap& swap : swaps.all()) {
+    news.ask_for_cover(swaps, swap);
+    news.tell_of_acceptances(swap);
+  }
 }
 
 }  // namespace slack::paging

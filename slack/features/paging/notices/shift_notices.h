@@ -8,9 +8,6 @@
 
 namespace slack::paging {
 
-inline constexpr const char* kSkippedWhileAway =
-    " Nobody covers your absence, so you are paged if nobody else can be.";
-
 // It may be repeated, and must be at least once an hour.
 void announce_coming_shifts(FeatureContext& context, Outboxes& outboxes, OnCallSetup& setup,
                             const std::string& name, const Schedule& schedule);

@@ -17,6 +17,10 @@ struct Absences : RotaOfFour {
     team.apply(file);
   }
 
+  void away_at_once(const std::vector<std::string>& people, int from, int to) {
+    for (const std::string& person : people) away(person, from, to);
+  }
+
   void refuse(const std::set<std::string>& topics) {
     team.fault = [topics](const Request& one) {
       return topics.contains(one.to) ? std::optional(slack::HttpResult{.status = 400})
@@ -32,12 +36,15 @@ TEST_F(Absences, TwoWeeksAwayWithCoverBringNoPage) {
   ASSERT_THAT(added["duties"], SizeIs(2));
   EXPECT_EQ(added["duties"][0]["swap"], added["id"]);
   EXPECT_THAT(told(),
-              AllOf(SizeIs(3), testing::Each(AllOf(HasSubstr("Mia is away, and asks who can cover"),
-                                                   HasSubstr("Backup for Payments from")))));
+              AllOf(Contains(AllOf(HasSubstr("Mia is away, and asks who can cover"),
+                                   HasSubstr("Backup for Payments from")))
+                        .Times(3),
+                    Contains(to("ned", "You are now backup")), Contains(to("mia", "Ned has it."))));
   team.write("POST", "/schedules/days/swaps/" + added["id"].get<std::string>() + "/accept",
              json::object(), as("oli"));
   EXPECT_THAT(told(),
-              UnorderedElementsAre(to("mia", "Oli has it."), to("oli", "You are now backup")));
+              UnorderedElementsAre(to("mia", "Oli covers for you"), to("oli", "You are now backup"),
+                                   to("ned", "Oli has it.")));
   EXPECT_THAT(duties("mia", 2), ElementsAre("Backup for Payments 1-2"));
   for (const int days : {3, 9}) {
     team.stop_until(time_of(days));
@@ -53,21 +60,71 @@ TEST_F(Absences, AColleagueIsAskedUnlessTheyAreAwayForAllOfIt) {
   away("ned", 9, 10);
   away("oli", 7, 14);
   away("mia", 8, 12, true);
-  EXPECT_THAT(told(), UnorderedElementsAre(to("lou", "asks who can"), to("ned", "asks who can")));
+  EXPECT_THAT(told(),
+              AllOf(Contains(HasSubstr("asks who can")).Times(2),
+                    Contains(to("lou", "asks who can")), Contains(to("ned", "asks who can"))));
 }
 
-TEST_F(Absences, AStepSkipsSomeoneWhoIsAwayAndTheHistorySaysSo) {
+TEST_F(Absences, TheNextPersonStandsInAndTheBackupMovesUp) {
   away("lou", 0, 3);
   const json steps = team.read("/policies/shop/on-call")["steps"];
-  EXPECT_THAT(steps[0]["people"], IsEmpty());
-  EXPECT_EQ(steps[1]["after_seconds"], 0);
+  EXPECT_EQ(steps[0]["people"][0]["id"], "P-mia");
+  EXPECT_EQ(steps[1]["people"][0]["id"], "P-ned");
   team.trigger("Disk");
   team.wait(5s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy mia"));
-  EXPECT_THAT(team.last("ntfy").text(), HasSubstr("Lou is away."));
-  EXPECT_THAT(history_of("Disk"), HasSubstr("was skipped: Lou is away."));
-  team.wait(5min);
-  EXPECT_THAT(team.news(), IsEmpty());
+  EXPECT_THAT(history_of("Disk"), HasSubstr("Lou is away."));
+  team.wait(1min);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ned"));
+  EXPECT_THAT(team.last("ntfy").text(), HasSubstr("Mia did not answer"));
+}
+
+TEST_F(Absences, ListsTheCalendarAndHoursNameTheStandIn) {
+  away("mia", 8, 10);
+  EXPECT_THAT(duties("mia"), ElementsAre("Backup for Payments 1-7", "On call for Payments 7-8",
+                                         "On call for Payments 10-14"));
+  EXPECT_THAT(duties("ned"), Contains("On call for Payments 8-10"));
+  EXPECT_THAT(duties("oli"), Contains("Backup for Payments 8-10"));
+  const json left = team.read("/people/mia/duties")["needs_cover"];
+  ASSERT_THAT(left, SizeIs(1));
+  EXPECT_EQ(left[0]["start"], day(8));
+  EXPECT_EQ(team.read("/schedules/days/on-call?at=" + day(9))["person"], "P-ned");
+  EXPECT_THAT(hours(7, 14), AllOf(HasSubstr("days,120.00"), HasSubstr("ned,Ned,UTC,days,48.00")));
+  std::string start = day(8);
+  std::erase_if(start, [](char c) { return c == '-' || c == ':'; });
+  EXPECT_THAT(calendar_of("ned"), HasSubstr("DTSTART:" + start));
+}
+
+TEST_F(Absences, AShiftThatIsTakenAfterEnteringTheAbsenceIsTheirs) {
+  const api::Via oli = as("oli");
+  const json shift{{"person", "oli"}, {"end", day(2)}};
+  team.write("POST", "/schedules/days/overrides", shift, oli);
+  away("oli", 0, 5);
+  EXPECT_EQ(team.read("/schedules/days/on-call")["person"], "P-lou");
+  EXPECT_EQ(team.call("POST", "/schedules/days/overrides", shift).status, 422);
+  EXPECT_EQ(
+      team.write("POST", "/schedules/days/overrides/preview", shift, oli)["shifts"][0]["person"],
+      "P-oli");
+  team.write("POST", "/schedules/days/overrides", shift, oli);
+  team.trigger("Disk");
+  team.wait(5s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy oli"));
+  EXPECT_THAT(history_of("Disk"), Not(HasSubstr("away")));
+}
+
+TEST_F(Absences, AcceptingCoverDoesNotEndOnesOwnAbsence) {
+  away("ned", 14, 16);
+  const std::string id = away("mia", 12, 16)["id"];
+  team.write("POST", "/schedules/days/swaps/" + id + "/accept", json::object(), as("ned"));
+  EXPECT_EQ(team.read("/schedules/days/on-call?at=" + day(15))["person"], "P-oli");
+}
+
+TEST_F(Absences, IfEveryoneIsAwayThePlannedPeopleRing) {
+  away_at_once({"lou", "mia", "ned", "oli"}, 0, 3);
+  EXPECT_EQ(team.read("/schedules/days/on-call")["person"], nullptr);
+  team.trigger("Disk");
+  team.wait(70s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy lou", "ntfy mia"));
 }
 
 TEST_F(Absences, AStepForATeamPagesTheOthers) {
@@ -98,8 +155,8 @@ TEST_F(Absences, SomeoneWhoIsAwayIsPagedIfNobodyElseCanBe) {
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("nobody else could be paged"));
 }
 
-TEST_F(Absences, APageForThePersonOrTheirScheduleStillArrives) {
-  away("lou", 0, 3);
+TEST_F(Absences, APageForThePersonOrTheirEmptyScheduleStillArrives) {
+  away_at_once({"lou", "mia", "ned", "oli"}, 0, 3);
   for (const char* whom : {"lou", "days"}) {
     team.write("POST", "/incidents", {{"title", "Refunds fail"}, {"page", whom}});
     team.wait(5s);
@@ -109,7 +166,7 @@ TEST_F(Absences, APageForThePersonOrTheirScheduleStillArrives) {
 
 TEST_F(Absences, SomeoneWhoIsAwayIsPagedIfTheOthersCannotBeReached) {
   away("lou", 0, 3);
-  refuse({"mia"});
+  refuse({"mia", "ned"});
   team.trigger("Disk");
   team.wait(45s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy lou"));
@@ -125,7 +182,7 @@ TEST_F(Absences, AFallbackThatCannotBeReachedEndsWithThoseWhoAreAway) {
 }
 
 TEST_F(Absences, AQuietAlertReachesSomeoneWhoIsAwayIfTheOthersTakeOnlyUrgentOnes) {
-  for (const char* person : {"mia", "oli"})
+  for (const char* person : {"mia", "ned", "oli"})
     team.apply(
         {{"people", {{person, {{"contacts", {{{"ntfy", person}, {"urgent_only", true}}}}}}}}});
   away("lou", 0, 3);
@@ -173,9 +230,9 @@ TEST_F(Absences, AManagerCannotTakeSomeoneOffThePagesOfAnotherTeam) {
             403);
   const std::string id =
       team.write("POST", "/people/mia/away", {{"start", day(15)}, {"end", day(16)}}, oli)["id"];
-  EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has marked you as away from")));
+  EXPECT_THAT(told(), Contains(to("mia", "Oli has marked you as away from")));
   team.write("DELETE", "/people/mia/away/" + id, nullptr, oli);
-  EXPECT_THAT(told(), ElementsAre(to("mia", "Oli has ended your absence from")));
+  EXPECT_THAT(told(), Contains(to("mia", "Oli has ended your absence from")));
   const std::string others = away("mia", 8, 9)["id"];
   EXPECT_EQ(team.call("DELETE", "/people/mia/away/" + others, nullptr, oli).status, 403);
 }
@@ -186,32 +243,36 @@ TEST_F(Absences, AnUnansweredAlertPagesSomeoneWhoComesBack) {
              {{"start", day(0)}, {"end", slack::timestamp_text(team.now() + 5min)}});
   team.trigger("Disk");
   team.wait(4min);
-  EXPECT_THAT(team.news(), ElementsAre("ntfy mia"));
+  EXPECT_THAT(team.news(), ElementsAre("ntfy mia", "ntfy ned"));
   team.wait(70s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy lou"));
 }
 
-TEST_F(Absences, AnUncoveredDutyIsReportedOnceDaysAhead) {
-  away("ned", 14, 21);
-  EXPECT_THAT(told(), IsEmpty());
-  team.stop_until(time_of(9) + 1h);
+TEST_F(Absences, ADutyWithoutAStandInIsReportedOnceDaysAhead) {
   const auto is_report = HasSubstr(" away, and nobody has taken these duties");
+  away("mia", 2, 4);
+  away_at_once({"lou", "mia", "oli"}, 14, 21);
+  EXPECT_THAT(told(), Not(Contains(is_report)));
+  team.stop_until(time_of(9) + 1h);
   EXPECT_THAT(told(), Contains(is_report).Times(4));
-  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("Ned is away, but still on call"));
+  EXPECT_THAT(team.read("/on-call/warnings").dump(),
+              HasSubstr("Oli is away, and nobody else is backup for Payments"));
   team.stop_until(time_of(10) + 2h);
   EXPECT_THAT(told(), Not(Contains(is_report)));
 }
 
-TEST_F(Absences, ADutyThatLosesItsCoverIsReported) {
+TEST_F(Absences, ADutyThatLosesItsCoverGoesToTheStandInAgain) {
   const std::string id = away("mia", 2, 4)["id"];
   team.write("POST", "/schedules/days/swaps/" + id + "/accept", json::object(), as("oli"));
-  EXPECT_THAT(told(), SizeIs(2));
+  EXPECT_THAT(told(), Contains(to("mia", "Oli covers for you")));
   team.write("DELETE",
              "/schedules/days/overrides/" +
                  team.read("/schedules/days")["overrides"][0]["id"].get<std::string>(),
              nullptr);
-  EXPECT_THAT(told(), Contains(to("ned", "nobody has taken")));
-  EXPECT_EQ(team.read("/schedules/days")["swaps"][0]["taken_by"], nullptr);
+  EXPECT_THAT(told(), Contains(to("ned", "You are now backup")));
+  const json request = team.read("/schedules/days")["swaps"][0];
+  EXPECT_EQ(request["taken_by"], nullptr);
+  EXPECT_EQ(request["duties"], (json{{{"kind", "backup"}, {"start", day(2)}, {"end", day(4)}}}));
 }
 
 TEST_F(Absences, AStepIsUncoveredOnlyWhileAllOfItsPeopleAreAway) {

@@ -79,6 +79,19 @@ struct RotaOfFour : testing::Test {
     return texts;
   }
 
+  // Returns the report as CSV.
+  std::string hours(int from, int to, std::size_t peer = 0) {
+    return team
+        .call("GET", "/on-call/hours?from=" + day(from) + "&to=" + day(to), nullptr, {.peer = peer})
+        .reply.body;
+  }
+
+  std::string calendar_of(const std::string& person) {
+    const std::string url =
+        team.write("POST", "/people/me/calendar", json::object(), as(person))["url"];
+    return team.open("GET", url.substr(url.find("/paging/"))).body;
+  }
+
   Shop team;
   crdt::WallTime began = std::chrono::floor<std::chrono::hours>(team.now()) - 24h;
   std::vector<std::string> first_notices;

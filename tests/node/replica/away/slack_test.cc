@@ -33,14 +33,23 @@ TEST_F(AwayInSlack, ListsTheDutiesAndAColleagueCovers) {
   EXPECT_THAT(team.ir("away today to friday"), AllOf(HasSubstr("On call for &lt;Days&gt; from"),
                                                      HasSubstr("asking your colleagues")));
   team.wait(2s);
-  EXPECT_THAT(team.ir("shifts"), HasSubstr("have no cover"));
-  EXPECT_THAT(team.ir("oncall"), HasSubstr("<@U1> (away)"));
+  EXPECT_THAT(team.ir("shifts", "U2"), HasSubstr("On call for &lt;Days&gt; from"));
+  EXPECT_THAT(team.ir("oncall"), HasSubstr("*: <@U2> until"));
   EXPECT_THAT(team.ir("oncall accept", "U3"), HasSubstr("Done."));
   team.wait(2s);
   team.trigger("Disk");
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
   EXPECT_THAT(team.press(team.ir("away"), "I am back"), HasSubstr("no longer away"));
   EXPECT_THAT(absences(), IsEmpty());
+}
+
+TEST_F(AwayInSlack, TheListOfShiftsHasTheirRealEnds) {
+  EXPECT_THAT(team.ir("shifts"), AllOf(HasSubstr("On call for"), Not(HasSubstr("until"))));
+  team.apply(json::parse(R"({"schedules": {"days": {"layers": [
+    {"start": "2027-08-02T09:00", "period": "1 week", "participants": ["U1", "U2"]}]}}})"));
+  // Ten weeks end on Wednesday, 13 October.
+  const auto monday = slack::parse_rfc3339("2027-10-18T09:00:00Z").value();
+  EXPECT_THAT(team.ir("shifts"), HasSubstr(std::to_string(monday.time_since_epoch() / 1s)));
 }
 
 TEST_F(AwayInSlack, ReadsTheUsualWaysToWriteTwoDays) {

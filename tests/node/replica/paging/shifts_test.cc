@@ -127,6 +127,13 @@ class RandomSchedules {
     return drawn;
   }
 
+  void add_absences(Schedule& schedule) {
+    for (int i = below(8); i >= 0; --i) {
+      const crdt::WallTime from = instant(0, 9);
+      schedule.away[person()].push_back({from, from + 30min * (1 + below(300))});
+    }
+  }
+
  private:
   int below(int bound) { return static_cast<int>(rng_.below(static_cast<std::uint64_t>(bound))); }
   std::string person() { return "U" + std::to_string(below(5)); }
@@ -204,6 +211,116 @@ TEST(Shifts, AgreeWithAMinuteByMinuteEvaluator) {
           << "seed " << seed << " at " << slack::timestamp_text(time);
     }
   }
+}
+
+People on_call_at(const Schedule& schedule, crdt::WallTime time) {
+  return shifts_between(schedule, node::utc_offset_of, time, time + 1s).front().people;
+}
+
+void expect_absences_heeded(const Schedule& schedule, const slack::oncall::Shift& shift,
+                            crdt::WallTime time) {
+  const auto is_away = [&](const std::string& person) {
+    return schedule.away.contains(person) &&
+           std::ranges::any_of(schedule.away.at(person), [&](const auto& one) {
+             return one.start <= time && time < one.end;
+           });
+  };
+  EXPECT_TRUE(std::ranges::is_permutation(shift.people, on_call_at(schedule, time)));
+  EXPECT_TRUE(std::ranges::none_of(shift.people, is_away));
+  if (schedule.is_of_next) return;
+  const People planned = on_call_at(schedule.as_planned(), time);
+  for (const std::string& person : planned)
+    EXPECT_TRUE(is_away(person) || std::ranges::contains(shift.people, person)) << person;
+  if (std::ranges::none_of(planned, is_away) && schedule.overrides.empty()) {
+    EXPECT_TRUE(std::ranges::is_permutation(planned, shift.people));
+  }
+}
+
+TEST(Shifts, HaveNobodyWhoIsAwayAndKeepThoseWhoArePresent) {
+  const crdt::WallTime start = slack::parse_rfc3339("2026-03-24").value();
+  for (std::uint64_t seed = 0; seed < case_count<std::uint64_t>(100, 6'000); ++seed) {
+    RandomSchedules random(seed, start);
+    Schedule schedule = random.schedule("Europe/Berlin");
+    random.add_absences(schedule);
+    schedule.is_of_next = seed % 3 == 0;
+    for (const auto& shift : shifts_between(schedule, node::utc_offset_of, start, start + 240h)) {
+      for (const crdt::WallTime time : {shift.start, crdt::WallTime(shift.end - 1s)})
+        expect_absences_heeded(schedule, shift, time);
+      ASSERT_FALSE(HasFailure()) << "seed " << seed << " at " << slack::timestamp_text(shift.start);
+    }
+  }
+}
+
+// It is the first turn of a weekly rotation.
+struct StandIns : testing::Test {
+  void add_layer(const std::vector<People>& turns) {
+    schedule.layers.push_back({.start = LocalTime(), .period = {168h}, .participants = turns});
+  }
+
+  void send_away(const std::string& person) { schedule.away[person].push_back({now, now + 1h}); }
+
+  void cover(const std::string& person, const std::string& replaced) {
+    schedule.overrides.push_back({person, now, now + 1h, replaced, schedule.overrides.size()});
+  }
+
+  // Returns those on call and the backups, as in "ac/b".
+  std::string places() {
+    std::string text;
+    for (const bool is_of_next : {false, true}) {
+      schedule.is_of_next = is_of_next;
+      if (is_of_next) text += '/';
+      for (const std::string& person : on_call_at(schedule, now)) text += person;
+    }
+    return text;
+  }
+
+  crdt::WallTime now{24h};
+  Schedule schedule;
+};
+
+TEST_F(StandIns, AreTheNextWhoArePresentUntilTheLayerIsEmpty) {
+  add_layer({{"a"}, {}, {"b"}, {"gone"}, {"c"}, {"d"}});
+  schedule.deactivated["gone"] = now;
+  for (const auto& [person, expected] :
+       {std::pair("b", "a/c"), {"a", "c/d"}, {"c", "d/"}, {"d", "/"}}) {
+    send_away(person);
+    EXPECT_EQ(places(), expected);
+  }
+}
+
+TEST_F(StandIns, ALayerWithNobodyPresentShowsTheOneBelow) {
+  add_layer({{"a"}, {"b"}});
+  add_layer({{"c"}, {"d"}});
+  send_away("c");
+  EXPECT_EQ(places(), "d/a");
+  send_away("d");
+  EXPECT_EQ(places(), "a/b");
+}
+
+TEST_F(StandIns, EachPlaceOfATurnGetsOne) {
+  add_layer({{"a", "b"}, {"b", "c"}, {"d", "e"}});
+  send_away("a");
+  EXPECT_EQ(places(), "bc/d");
+  send_away("b");
+  EXPECT_EQ(places(), "cd/e");
+}
+
+TEST_F(StandIns, CoverComesFirstWhileTheColleagueIsPresent) {
+  add_layer({{"a"}, {"b"}, {"c"}});
+  send_away("a");
+  cover("x", "a");
+  EXPECT_EQ(places(), "x/b");
+  send_away("x");
+  EXPECT_EQ(places(), "b/c");
+  cover("y", "x");
+  EXPECT_EQ(places(), "y/b");
+}
+
+TEST_F(StandIns, CanHandThePlaceOver) {
+  add_layer({{"a"}, {"b"}, {"c"}});
+  send_away("a");
+  cover("x", "b");
+  EXPECT_EQ(places(), "x/c");
 }
 
 }  // namespace

@@ -1,0 +1,15 @@
+// Finds out whether a change replaces someone who is on call now, and how it could avoid that.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/changes/proposal.h"
+
+namespace slack::changes {
+
+// Returns a sentence without its period for each schedule in which others would be on call now. It
+// has the entries of `edits` that keep the running turn, if there are any.
+[[nodiscard]] std::vector<std::string> on_call_changes(Proposal& proposal);
+
+}  // namespace slack::changes
