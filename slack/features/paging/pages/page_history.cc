@@ -132,7 +132,7 @@ std::map<std::string, std::string> roles_in(const PolicyStep& step, OnCallSetup&
   std::map<std::string, std::string> roles;
   for (const std::string& name : step.schedules) {
     const Schedule schedule = setup.schedule(name).value_or(Schedule());
-    for (const std::string& user : setup.on_call(name, time)) {
+    for (const std::string& user : setup.people_in({.schedules = {name}}, time)) {
       const auto cover = std::ranges::find_if(schedule.overrides, [&](const Override& one) {
         return one.person == user && one.start <= time && time < one.end;
       });
@@ -164,7 +164,11 @@ void note_people(FeatureContext& context, const Page& page, const Policy& policy
   const auto note = [&](alerts::HistoryEvent event, const std::string& user, std::string role) {
     event.subject = user;
     event.text = std::move(role);
-    if (setup.is_away(user, time) && !PersonId(page.start.target).is_person())
+    const auto has_taken_shift = [&](const PolicyStep& step) {
+      return std::ranges::contains(setup.present_in(step, time), user);
+    };
+    if (setup.is_away(user, time) && !PersonId(page.start.target).is_person() &&
+        std::ranges::none_of(policy.steps, has_taken_shift))
       event.text += ", and away, but nobody else could be paged";
     note_for_page(context, page, std::move(event));
   };

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/oncall/turn_taking.h"
 
 namespace slack::paging {
 namespace {
@@ -15,11 +16,16 @@ namespace {
 // A step's people must fit into one value. Any others join the step after it.
 constexpr std::size_t kUntriedPeopleMax = 50;
 
-std::set<std::string> choose_among(PolicyStep step, const std::set<std::string>& people,
-                                   OnCallSetup& setup, crdt::WallTime time) {
-  step.schedules.clear();
-  step.people = {people.begin(), people.end()};
-  return setup.people_to_notify(step, time);
+// Returns the person whose turn it is, with those of `people` that are no persons.
+std::set<std::string> choose_among(const PolicyStep& step, std::set<std::string> people,
+                                   OnCallSetup& setup) {
+  const std::string next =
+      next_in_turn(setup.reader(), {people.begin(), people.end()}, step.policy);
+  std::erase_if(people,
+                [&](const std::string& one) { return PersonId(one).is_person() && one != next; });
+  if (std::ranges::all_of(people, [](const std::string& one) { return PersonId(one).is_room(); }))
+    people.clear();
+  return people;
 }
 
 // Other pages use up turns too, so the turn alone could bring this page back to the same person.
@@ -37,7 +43,7 @@ std::set<std::string> people_in_turn(const Page& page, const PolicyStep& step, O
   const bool are_equal = std::erase_if(people, [&](const std::string& user) {
                            return PersonId(user).is_person() && times_paged(user) > fewest;
                          }) == 0;
-  return are_equal ? setup.people_to_notify(step, time) : choose_among(step, people, setup, time);
+  return are_equal ? setup.people_to_notify(step, time) : choose_among(step, people, setup);
 }
 
 bool is_among(const std::set<std::string>& people, const std::string& user, OnCallSetup& setup) {
@@ -66,7 +72,7 @@ std::set<std::string> untried_in_begun_steps(const Page& page, const Policy& pol
     std::erase_if(people, is_tried);
     people.erase(page.start.skips);
     people.erase(page.start.sender());
-    untried.merge(step.takes_turns ? choose_among(step, people, setup, time) : people);
+    untried.merge(step.takes_turns ? choose_among(step, people, setup) : people);
   }
   while (untried.size() > kUntriedPeopleMax) untried.erase(untried.begin());
   return untried;
@@ -100,7 +106,7 @@ void skip_author(std::set<std::string>& people, const std::string& author, const
     return others;
   };
   if (const auto others = others_in(step); !others.empty()) {
-    if (step.takes_turns) people.merge(choose_among(step, others, setup, time));
+    if (step.takes_turns) people.merge(choose_among(step, others, setup));
   } else if (std::ranges::all_of(later(),
                                  [&](const auto& one) { return others_in(one).empty(); })) {
     people.insert(author);

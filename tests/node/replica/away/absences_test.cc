@@ -112,6 +112,18 @@ TEST_F(Absences, AShiftThatIsTakenAfterEnteringTheAbsenceIsTheirs) {
   EXPECT_THAT(history_of("Disk"), Not(HasSubstr("away")));
 }
 
+TEST_F(Absences, WhoeverHasTakenAShiftHasTheirTurnInAStep) {
+  page_only(R"([{"notify": [{"person": "mia"}, {"schedule": "days"}], "take_turns": true}])");
+  away("oli", 0, 5);
+  team.write("POST", "/schedules/days/overrides", {{"person", "oli"}, {"end", day(2)}}, as("oli"));
+  // The second page is Mia's turn, but skips her as its sender.
+  for (const char* title : {"Refunds fail", "Cards fail"}) {
+    team.write("POST", "/incidents", {{"title", title}, {"page", "pay"}}, as("mia"));
+    team.wait(5s);
+    EXPECT_THAT(team.news(), ElementsAre("ntfy oli")) << title;
+  }
+}
+
 TEST_F(Absences, AcceptingCoverDoesNotEndOnesOwnAbsence) {
   away("ned", 14, 16);
   const std::string id = away("mia", 12, 16)["id"];
