@@ -77,7 +77,6 @@ binutils: strips the programs of the archive
 patchelf: points them at the bundled libraries'
 
 cross_packages='
-clang-22: compiles for the other architecture
 binutils-MACHINE-linux-gnu: strips its programs
 mmdebstrap: fetches its libraries'
 

@@ -10,11 +10,12 @@ has_version() {
   printf '%s\n' "$2" "$found" | sort -C -V
 }
 
-# install_tool NAME PACKAGE=VERSION: installs it into build/tools/NAME/env, unless it is there. Each
-# has its own folder, so that the compiler does not find the libraries of the others.
+# install_tool NAME PACKAGE=VERSION...: installs them into build/tools/NAME/env, unless they are
+# there. Each tool has its own folder, so that the compiler does not find the libraries of the others.
 install_tool() {
   local folder=$root/build/tools/$1 wanted="$1 ${2#*=}"
-  ! grep -qsxF "$2" "$folder/installed" || return 0
+  shift
+  ! grep -qsxF "$*" "$folder/installed" || return 0
   [[ ${MUSTER_INSTALL:-yes} != no ]] ||
     die "$wanted or later is not on the PATH. MUSTER_INSTALL=no, so nothing was installed."
   command -v micromamba >/dev/null ||
@@ -22,7 +23,7 @@ install_tool() {
         "Install it, or install micromamba, with which ./run fetches it from conda-forge." \
         "Docker needs neither: see docs/guides/containers.md."
   say "Installing $wanted from conda-forge into build/tools."
-  tests/support/conda_install.sh "$folder" "$2" >&2 || die "$wanted could not be installed."
+  tests/support/conda_install.sh "$folder" "$@" >&2 || die "$wanted could not be installed."
 }
 
 # link_tools NAME PROGRAM...: puts those programs of the tool on the PATH, and none of its others.

@@ -50,10 +50,10 @@ sysroot_packages() {
 
 machine_of() { if [[ $1 == arm64 ]]; then echo aarch64; else echo x86_64; fi; }
 
-# Installs the cross compiler for the architecture $1, and its libraries into build/roots/$1.
+# Installs clang and the tools for the architecture $1, and its libraries into build/roots/$1.
 need_sysroot() {
   local libraries
-  need_build_tools "${cross_packages/MACHINE/$(machine_of "$1" | tr _ -)}"
+  need_build_tools "$clang_packages" "${cross_packages/MACHINE/$(machine_of "$1" | tr _ -)}"
   mapfile -t libraries < <(sysroot_packages)
   node/deploy/archive/sysroot.sh "$1" "$root/build/roots/$1" "${libraries[@]}" libatomic1 ||
     die "the libraries for $1 could not be fetched; see above."
@@ -65,9 +65,7 @@ cross_build() {
   shift
   machine=$(machine_of "$arch")
   need_sysroot "$arch"
-  tests/support/conda_install.sh "$gcc" >&2 \
-    lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16 ||
-    die "GCC's libraries for $arch could not be installed."
+  install_tool "gcc-$arch" lib{gcc,stdcxx}-devel_"$(conda_platform "$machine")"=16
   gcc=$(echo "$gcc"/env/lib/gcc/*/16*)
   # Cap'n Proto's package file looks for it.
   ln -sf "$root/build/roots/$arch/usr/lib/$machine-linux-gnu/libatomic.so.1" "$gcc/libatomic.so"

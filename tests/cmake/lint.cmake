@@ -67,7 +67,7 @@ foreach(source ${sources})
 endforeach()
 list(REMOVE_DUPLICATES tidy_units)
 
-find_program(clang_tidy NAMES clang-tidy-22 clang-tidy NO_CACHE)
+find_program(clang_tidy NAMES clang-tidy-22 NO_CACHE)
 
 foreach(unit ${tidy_units})
   set(file ${CMAKE_BINARY_DIR}/tidy/${unit}.cc)

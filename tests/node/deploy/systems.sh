@@ -75,3 +75,10 @@ run_on ID=debian demo
 grep -q 'micromamba .*gxx_impl_linux-.*=16' calls || fail "GCC is not installed: $(cat output)"
 ! grep cmake= calls || fail "./run replaces a CMake that is recent enough"
 grep -q 'cmake --preset' calls || fail "the build does not begin: $(cat output)"
+
+fake node "echo v22.11.0"
+fake clang-format-22 ""
+fake shellcheck ""
+ln -s "$(command -v xargs)" "$(command -v find)" bin
+run_on ID=debian lint
+grep -q 'micromamba .*nodejs=26' calls || fail "an old Node.js passes: $(cat output)"
