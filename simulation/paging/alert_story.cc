@@ -128,14 +128,6 @@ bool AlertStory::maybe_closed_with_summary(Time now) const {
          std::ranges::any_of(ledger_.attempts_of(PagingAction::kAnswer), is_answered);
 }
 
-// An acknowledgement outlasts the third flap, and those after it.
-bool AlertStory::maybe_flapping(const PageMessage& answered, Time now) const {
-  constexpr std::size_t kFlaps = 3;
-  if (is_heartbeat()) return answered.at >= kFlaps * kBeatSilenceMax;
-  return ends_.size() >= kFlaps && ends_[kFlaps - 1]->sent <= now &&
-         ends_[kFlaps - 2]->sent <= answered.at;
-}
-
 bool AlertStory::maybe_stale(const PagingMoment& moment, NodeIndex peer) const {
   constexpr int kRepeatsMissed = 3;
   const std::size_t quick_reports = alert_.first.action == PagingAction::kFire ? 4 : 6;
@@ -295,7 +287,7 @@ bool AlertStory::maybe_answered(const PagingMoment& moment, NodeIndex peer,
   return std::ranges::any_of(answers_, [&](const PagingAttempt* answer) {
     const PageMessage& message = ledger_.messages[answer->target];
     if (answer->sent > moment.at) return false;
-    if (message.at < firing.began && !maybe_flapping(message, moment.at)) return false;
+    if (message.at < firing.began) return false;
     if (is_replaced(*answer, moment, peer)) return false;
     return !surely_expires(message, alert_) || answer->done > moment.at ||
            moment.clock.low < answer->clock.high + kAckTimeout;
@@ -343,7 +335,7 @@ const PagingAttempt* AlertStory::sure_handover(const PagingMoment& moment, NodeI
   return holds ? last : nullptr;
 }
 
-// It covers later firings, up to the severity that its peer had.
+// It covers a return, up to the severity that its peer had.
 const PagingAttempt* AlertStory::sure_snooze(const PagingMoment& moment, NodeIndex peer,
                                              Time until) const {
   const PagingAttempt* last = last_command(moment, peer, until);

@@ -101,7 +101,6 @@ class AlertStory {
   // Whether a partition had kept every report of the alert from the peer that got the request.
   [[nodiscard]] bool was_hidden_from(const PagingAttempt& close) const;
   [[nodiscard]] bool maybe_closed_with_summary(Time now) const;
-  [[nodiscard]] bool maybe_flapping(const PageMessage& answered, Time now) const;
   [[nodiscard]] bool closes_it(const PagingAttempt& close) const;
   [[nodiscard]] std::optional<SureFiring> firing_of(const PagingAttempt& report,
                                                     const PagingMoment& moment,

@@ -85,10 +85,6 @@ class Escalation {
       const auto role = static_cast<PagedRole>(i);
       if (!rota.surely_staffed(role)) gap_until_.at(i) = now();
       ever_staffed_.at(i) |= rota.maybe_staffed(role);
-      const PagedPeople people = rota.of(role) >> 1;
-      const bool has_newcomer = (people & ~std::exchange(on_call_.at(i), people)).any();
-      if (people.count() > 1 || (has_newcomer && now() > story_.first_sent()))
-        newcomer_at_.at(i) = now();
     }
     const PagedPolicies policies = rota.policies_of(story_.team(), story_.is_critical(now()));
     // A running page keeps its policy until that has run out.
@@ -272,7 +268,6 @@ class Escalation {
                             : counts_from;
       if (anywhere && role != PagedRole::kFallback && story_.maybe_stale(*moment_, index)) continue;
       Time due = start + (anywhere ? round : offset);
-      if (anywhere) due = std::max(due, round_after_newcomers(policy, step) + offset);
       // After a gap, the policy first runs out, and then starts again.
       if (gap_until > Time{}) {
         due = std::max<Time>(due, gap_until + kMomentEvery + run - kPagingStepWait + offset);
@@ -289,29 +284,13 @@ class Escalation {
               std::clamp<Time>(*previous + kPagingStepWait, message.at, message.at + bound(now()));
         }
         if (last && story_.maybe_stale(*moment_, index)) continue;
-        if (last) message.at = std::max(message.at, round_after_newcomers(policy, step) + offset);
         if (last || offset > 0us || later) message.at += moment_->drift;
         if (last || role == PagedRole::kFallback) message.check = Check::kUnansweredAlertPagesAgain;
         expect(index, message);
       }
       previous = last_told({role, "first"}, counts_from);
-      // Whoever joins a step is paged with the next one, whose wait is then theirs.
-      const bool pages_newcomer =
-          step > 0 && newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step - 1))) > Time{};
-      if (ever_staffed_.at(static_cast<std::size_t>(role)) || pages_newcomer)
-        offset += kPagingStepWait;
+      if (ever_staffed_.at(static_cast<std::size_t>(role))) offset += kPagingStepWait;
     }
-  }
-
-  // A policy that has run out continues from the step that someone has joined. Returns when the
-  // next round begins in that case, if that step comes after the step `due`.
-  [[nodiscard]] Time round_after_newcomers(const PagedPolicy& policy, std::size_t due) const {
-    Time latest{};
-    for (std::size_t step = due + 1; step < policy.size; ++step) {
-      const Time joined = newcomer_at_.at(static_cast<std::size_t>(policy.steps.at(step)));
-      if (joined > Time{}) latest = std::max<Time>(latest, joined + kLongestRound);
-    }
-    return latest;
   }
 
   // Counts the peers that have had hanging connections since shortly before `since`.
@@ -377,8 +356,6 @@ class Escalation {
   // By role, since the alert was first sent.
   std::array<Time, kPagedRoles> gap_until_{};  // The last time that it may have had nobody.
   std::array<bool, kPagedRoles> ever_staffed_{};
-  std::array<PagedPeople, kPagedRoles> on_call_{};
-  std::array<Time, kPagedRoles> newcomer_at_{};  // The last time that someone may have joined it.
   PagedPolicies policies_;
   Time routed_at_{};       // From then on, no earlier policy is running.
   Time closed_until_{};    // The last time that it may have waited for its service's hours.

@@ -13,14 +13,14 @@ namespace {
 // Two peers can start a page for the same need, and all peers that have both choose the same one.
 // A peer that lacks the later page follows the one that it has. Otherwise peers that lag would keep
 // replacing each other's pages at the first step.
-const PageEntry* latest_page(const std::vector<const PageEntry*>& pages, bool takes_fallback) {
+const PageEntry* latest_page(const std::vector<const PageEntry*>& pages, bool is_fallback) {
   const auto order = [](const PageEntry* one) {
     return std::tuple(one->number, goes_on(*one), std::string_view(one->page));
   };
   const PageEntry* latest = nullptr;
   const PageEntry* known = nullptr;
   for (const PageEntry* entry : pages) {
-    if (entry->is_fallback && !takes_fallback) continue;
+    if (entry->is_fallback != is_fallback) continue;
     if (latest == nullptr || order(latest) < order(entry)) latest = entry;
     if (entry->progress() == nullptr) continue;
     if (known == nullptr || order(known) < order(entry)) known = entry;
@@ -53,8 +53,11 @@ void find_pages(const AlertCase& alert, const Standing& standing, Chain& chain) 
   };
   if (std::ranges::any_of(chain.pages, is_own))
     std::erase_if(chain.pages, [&](const PageEntry* entry) { return entry->policy != policy; });
-  chain.last = latest_page(chain.pages, true);
   chain.own = latest_page(chain.pages, false);
+  chain.of_fallback = latest_page(chain.pages, true);
+  const bool falls_back = chain.of_fallback != nullptr &&
+                          (chain.own == nullptr || chain.own->number < chain.of_fallback->number);
+  chain.last = falls_back ? chain.of_fallback : chain.own;
 }
 
 // Returns what rings the step after that of the chain's last page, or after step 1 without one.
@@ -107,8 +110,6 @@ const RecordedAnswer* answer_to_obey(const AlertCase& alert, const Chain& chain,
 
 }  // namespace
 
-bool Chain::is_running() const { return std::ranges::any_of(pages, escalates); }
-
 PageNeed Chain::part_of(const PageEntry& entry) const {
   PageNeed need = entry.is_fallback && !fallback.empty() ? fallback_part() : round;
   if (entry.handed_to.empty()) return need;
@@ -157,7 +158,7 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
   chain.first.begins_again |= obeyed == standing.deciding && record.is_this_firing(obeyed->version);
   chain.first.also = former_holder(alert, *obeyed);
   chain.pages.clear();
-  chain.last = chain.own = nullptr;
+  chain.last = chain.own = chain.of_fallback = nullptr;
   return chain;
 }
 

@@ -11,18 +11,29 @@
 
 namespace slack::alerts {
 
+// `entry` may be null in these three.
+[[nodiscard]] const Progress* progress_in(const PageEntry* entry);
+// Whether it has further steps in the incident that shows the alert.
+[[nodiscard]] bool escalates(const PageEntry* entry);
+[[nodiscard]] bool has_run_out(const PageEntry* entry);
+// Whether it can still be answered, but its further steps belong in another incident.
+[[nodiscard]] bool is_left_behind(const PageEntry& entry);
+// Whether it can still be answered, and is not left behind.
+[[nodiscard]] bool goes_on(const PageEntry& entry);
+
 struct Chain {
   // Since the latest answer, by number. The first ones can be from before a short pause.
   std::vector<const PageEntry*> pages{};
-  // The latest of them, and the latest that is not the fallback's. Both may be null.
+  // The latest of them: of all, of the fallback's, and of the others. Each may be null.
   const PageEntry* last = nullptr;
+  const PageEntry* of_fallback = nullptr;
   const PageEntry* own = nullptr;
   PageNeed round{};               // Begins a round at step 1.
   PageNeed first{};               // Begins the chain, as the latest answer asks.
   std::string fallback{};         // See has_fallback().
   const Answer* asked = nullptr;  // The answer that has begun it by escalating or passing it on.
 
-  [[nodiscard]] bool is_running() const;
+  [[nodiscard]] bool is_running() const { return escalates(own) || escalates(of_fallback); }
   // Each returns what begins that part.
   [[nodiscard]] PageNeed part_of(const PageEntry& entry) const;
   [[nodiscard]] PageNeed fallback_part() const;
@@ -40,15 +51,5 @@ struct Chain {
 
 // The next page does not go back to these people.
 void remember_tried(const Progress& page, PageNeed& need);
-
-// `entry` may be null in these three.
-[[nodiscard]] const Progress* progress_in(const PageEntry* entry);
-// Whether it has further steps in the incident that shows the alert.
-[[nodiscard]] bool escalates(const PageEntry* entry);
-[[nodiscard]] bool has_run_out(const PageEntry* entry);
-// Whether it can still be answered, but its further steps belong in another incident.
-[[nodiscard]] bool is_left_behind(const PageEntry& entry);
-// Whether it can still be answered, and is not left behind.
-[[nodiscard]] bool goes_on(const PageEntry& entry);
 
 }  // namespace slack::alerts

@@ -70,6 +70,11 @@ class Escalation {
     return has_run_out(chain_.last) && chain_.last->version.is_quiet && !last_->reached.empty();
   }
 
+  // The fallback goes on to its end, even if the policy has begun again.
+  [[nodiscard]] bool falls_back_still() const {
+    return is_this_firing(chain_.of_fallback) && escalates(chain_.of_fallback);
+  }
+
   bool is_last_round() { return alert_.routing.is_request || alert_.has_sender_stopped(); }
 
   // A person's page also waits that long for someone to come on call.
@@ -94,8 +99,8 @@ class Escalation {
       if (was_empty && reaches_anyone(chain_.part_of(*entry), author()))
         return chain_.part_of(*entry);
     }
-    if (!last_->ran_out_at) return goes_on(*chain_.last) ? std::nullopt : resumed(std::move(need));
-    if (auto next = next_part()) return next;
+    if (!last_->ran_out_at && !goes_on(*chain_.last)) return resumed(std::move(need));
+    if (auto next = last_->ran_out_at ? next_part() : std::nullopt) return next;
     return is_next_round_due() ? std::optional(chain_.round) : std::nullopt;
   }
 
@@ -110,12 +115,13 @@ class Escalation {
       if (need.step > 0) remember_tried(*last_, need);
       return need;
     }
-    if (last.is_fallback || has_told() || !has_fallback(alert_, chain_)) return std::nullopt;
+    if (last.is_fallback || has_told() || falls_back_still() || !has_fallback(alert_, chain_))
+      return std::nullopt;
     return chain_.fallback_part();
   }
 
   bool is_next_round_due() {
-    if (alert_.routing.is_request) return false;
+    if (is_last_round()) return false;
     // A quiet page has done its job once it has reached someone who is still here.
     if (has_told()) {
       return std::ranges::all_of(split_names(last_->reached), around_.has_left) ||
@@ -195,7 +201,7 @@ class Escalation {
     };
     if (std::ranges::none_of(chain_.pages, has_rung)) need.skips = author();
     if (need.is_fallback) keep(chain_.own);
-    if (!need.is_fallback && escalates(chain_.last) && chain_.last->is_fallback) keep(chain_.last);
+    if (!need.is_fallback && falls_back_still()) keep(chain_.of_fallback);
     if (need.earlier ? need.earlier->sends_step : need.is_doubtful) keep_moved_pages();
     const bool is_attended = !need.is_fallback && reaches_anyone(need);
     is_attended ? alert_.raise(Attention::kEscalating)
@@ -229,14 +235,10 @@ class Escalation {
     if (entry->continues_move && use == KeptPage::Use::kSteps && !window) keep_moved_pages();
   }
 
-  // A fallback that is still running when the policy begins again goes on to its end.
   void keep_round(KeptPage::Use use, const std::optional<PageHold>& window = {}) {
     keep(chain_.own, use, window);
-    for (const PageEntry* entry : chain_.pages) {
-      if (entry->is_fallback &&
-          (entry == chain_.last || (escalates(entry) && !chain_.last->is_fallback)))
-        keep(entry, use, window);
-    }
+    if (chain_.last == chain_.of_fallback || falls_back_still())
+      keep(chain_.of_fallback, use, window);
   }
 
   // Their pushes stay on the phones, and their delayed contacts are still owed.

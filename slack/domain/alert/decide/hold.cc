@@ -38,9 +38,13 @@ std::optional<std::chrono::seconds> policy_timeout(const Surroundings& around,
 void remind(AlertCase& alert, const std::string& policy, Reminder reminder, crdt::WallTime since) {
   if (!alert.routing.is_urgent || !PersonId(reminder.holder).is_person()) return;
   const std::optional<crdt::WallTime> leaves = alert.around.goes_away(reminder.holder);
-  const bool is_away = leaves && alert.has_passed(*leaves);
+  std::set<std::string> people;
+  if (leaves && alert.has_passed(*leaves)) people = alert.around.reach(policy).first_people();
+  std::erase_if(people, [](const std::string& one) { return !PersonId(one).is_person(); });
+  const bool is_replaced = !people.empty() && !people.contains(reminder.holder);
+  if (!is_replaced) people = {reminder.holder};
   if (!alert.has_passed(reminder.at)) {
-    if (!is_away) return;
+    if (!is_replaced) return;
     reminder.at = std::max(leaves.value(), since);
   }
   for (const PageEntry& entry : alert.record.pages) {
@@ -48,10 +52,6 @@ void remind(AlertCase& alert, const std::string& policy, Reminder reminder, crdt
     reminder.incident = entry.incident;
     reminder.page = entry.page;
   }
-  std::set<std::string> people;
-  if (is_away) people = alert.around.reach(policy).first_people();
-  std::erase_if(people, [](const std::string& one) { return !PersonId(one).is_person(); });
-  if (people.empty()) people = {reminder.holder};
   for (const std::string& person : people)
     alert.result.reminders.emplace_back(reminder).person = person;
 }
