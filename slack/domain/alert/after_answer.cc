@@ -51,12 +51,13 @@ struct FurtherPaging {
     is_over &=
         alert.now.attention == Attention::kNone || alert.now.attention == Attention::kAcknowledged;
     for (const PageNeed& need : alert.now.needs) {
-      if (!need.hold) targets.insert(need.target);
+      if (!need.hold)
+        targets.insert(need.is_fallback && !need.policy.empty() ? need.policy : need.target);
     }
     for (const KeptPage& kept : alert.now.kept) {
       const Page* page = alert.home.find_page(kept.id);
       if (page != nullptr && !kept.hold && kept.use == KeptPage::Use::kSteps)
-        targets.insert(page->start.target);
+        targets.insert(policy_or_target_of(*page));
     }
   }
 };

@@ -46,8 +46,7 @@ bool ends_with_answer(const Page& page, const PageList& answered) {
   return std::ranges::any_of(answered, [&](const Page* one) {
     if (!page.has_alerts) return one->start.request == page.start.request;
     const std::vector<PagedAlert>& alerts = page.alerts.first;
-    const bool is_one_chain = one->start.target == page.start.target || one->alerts.is_fallback ||
-                              page.alerts.is_fallback;
+    const bool is_one_chain = policy_or_target_of(*one) == policy_or_target_of(page);
     const auto is_covered = [&](const PagedAlert& alert) {
       return std::ranges::contains(one->alerts.first, alert.id, &PagedAlert::id);
     };

@@ -73,7 +73,7 @@ void start_page_with_id(Draft& draft, const std::string& id, PageStart start,
   if (start.request.empty()) {
     start.by = draft.actor();
     start.request = id;
-    start.requested = start.target;
+    if (start.requested.empty()) start.requested = start.target;
   }
   start.at = draft.situation().now.cluster_time;
   start.answers_alone = true;

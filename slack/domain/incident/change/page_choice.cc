@@ -73,7 +73,7 @@ class PageChooser {
     });
     // A policy comes before a service of the same name.
     narrow_pages(choice.scope, [&](const Page& page) {
-      return !name_.empty() && !PersonId(name_).is_person() && page.start.target == name_;
+      return !name_.empty() && !PersonId(name_).is_person() && policy_or_target_of(page) == name_;
     });
     choice.pages = applicable(choice.scope);
     if (!choice.pages.empty() && !narrow_pages(choice.pages, is_own_page))
@@ -110,8 +110,9 @@ class PageChooser {
   [[nodiscard]] bool is_in_reach(const Page& page, const PageList& own) const {
     return own.empty() || (kind_ == Answer::Kind::kCancel && !page.has_alerts) ||
            std::ranges::any_of(own, [&](const Page* one) {
-             return page.has_alerts ? one->has_alerts && one->start.target == page.start.target
-                                    : one->start.request == page.start.request;
+             return page.has_alerts
+                        ? one->has_alerts && policy_or_target_of(*one) == policy_or_target_of(page)
+                        : one->start.request == page.start.request;
            });
   }
 
@@ -179,6 +180,11 @@ bool is_ringing(const Page& page) {
   return page.waiting() && !page.hold && !page.has_moved && !page.alerts.is_quiet;
 }
 
+const std::string& policy_or_target_of(const Page& page) {
+  return page.alerts.is_fallback && !page.start.requested.empty() ? page.start.requested
+                                                                  : page.start.target;
+}
+
 bool has_gone_to(const Page& page, const std::string& person) {
   return page.start.target == person || std::ranges::any_of(page.steps, [&](const PageStep& step) {
            return has_name(step.people, person);
@@ -188,8 +194,9 @@ bool has_gone_to(const Page& page, const std::string& person) {
 bool is_page_for(const Situation& situation, const Page& page, const std::string& name) {
   if (name.starts_with('@')) return has_gone_to(page, situation.find_person(name.substr(1)));
   if (PersonId(name).is_person()) return has_gone_to(page, name);
-  const std::string target = situation.present_target(page.start.target);
-  return target == name || target == situation.find_service(name).policy;
+  const std::string target = situation.present_target(policy_or_target_of(page));
+  return target == name || target == situation.find_service(name).policy ||
+         page.start.target == name;
 }
 
 std::string acknowledger_of(const Page& page) {
@@ -231,10 +238,8 @@ std::vector<Offer> offers_for_pages(const Draft& draft, const std::vector<Page>&
 }
 
 std::set<std::string> targets_of(const PageList& pages) {
-  PageList first = pages;
-  narrow_pages(first, [](const Page& page) { return !page.alerts.is_fallback; });
   std::set<std::string> targets;
-  for (const Page* page : first) targets.insert(page->start.target);
+  for (const Page* page : pages) targets.insert(policy_or_target_of(*page));
   return targets;
 }
 

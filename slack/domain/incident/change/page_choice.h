@@ -19,6 +19,9 @@ using PageList = std::vector<const Page*>;
 
 // Whether the page wakes people, now or in its next round.
 [[nodiscard]] bool is_ringing(const Page& page);
+// Returns whom the page is for. A fallback's page counts as one for the policy that has run out, if
+// it says which that is.
+[[nodiscard]] const std::string& policy_or_target_of(const Page& page);
 [[nodiscard]] bool has_gone_to(const Page& page, const std::string& person);
 // `name` is the NAME of `for NAME`. A person's name also selects the pages that have gone to them.
 [[nodiscard]] bool is_page_for(const Situation& situation, const Page& page,
@@ -46,7 +49,7 @@ struct PageChoice {
                                                   const std::vector<Page>& pages,
                                                   const Command& command, const PageList& wanted);
 
-// Returns whom the pages are for. A fallback counts as part of the policy that it follows.
+// Returns the policy_or_target_of() each.
 [[nodiscard]] std::set<std::string> targets_of(const PageList& pages);
 // "database and @ann", in markup.
 [[nodiscard]] std::string target_list(const EntryNames& entries,

@@ -120,19 +120,16 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   named.is_back = std::ranges::all_of(batch.alerts, [&](const WatchedAlert* alert) {
     return is_back(alert->record, context_.cluster_time());
   });
-  std::set<std::string> policies;
   const PageText words = text_of_alerts(watch_, batch.alerts, batch.alerts.size(), true);
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
-    policies.merge(std::set(alert->routing.value().policies));
     named.has_hidden |= record.is_hidden();
     if (named.first.size() < kAlertsNamedInPage)
       named.first.push_back({alerts::alert_id(record.key), words.headline.names[named.first.size()],
                              record.reported()});
   }
-  policies.erase(need.policy);
-  named.other_policies = join_names(policies);
-  const PageStart start = start_for(need, words.text);
+  PageStart start = start_for(need, words.text);
+  start.requested = need.policy;
   // The sender pages for each new firing and severity, and Muster repeats that.
   const bool is_first = std::ranges::count_if(first.pages, [&](const alerts::PageEntry& entry) {
                           return entry.policy == need.policy &&

@@ -102,6 +102,23 @@ TEST(CallsForHelp, AreAcknowledgedOnlyByThePeopleOfTheirSteps) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(CallsForHelp, TellASenderWithoutSlackThatTheyAreCanceled) {
+  Shop team(R"({"people": {"eve": {"contacts": [{"ntfy": "eve"}]}}})");
+  const std::string url = team.write("POST", "/sign-ins", {{"user", "P-eve"}}).at("url");
+  const api::Via eve{team.sign_in({{"link", url.substr(url.rfind('/') + 1)}})};
+  const std::string id =
+      team.write("POST", "/incidents", {{"title", "Down"}, {"page", "shop"}}, eve)
+          .at("incident")
+          .at("id");
+  team.wait(1s);
+  team.write("POST", "/incidents/" + id + "/commands", {{"text", "cancel page"}});
+  team.wait(10s);
+  ASSERT_THAT(team.notices, SizeIs(1));
+  EXPECT_EQ(team.notices[0].fields.at("topic"), "eve");
+  EXPECT_THAT(team.notices[0].fields.at("title").get<std::string>(),
+              HasSubstr("has canceled your page for shop"));
+}
+
 // An incident has two alerts of one group. "web1" is acknowledged, and "web2" rings.
 struct ResolvingThroughTheApi : testing::Test {
   ResolvingThroughTheApi() {
