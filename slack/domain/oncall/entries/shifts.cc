@@ -27,15 +27,15 @@ class Presence {
     all = without_overlaps(std::move(all));
   }
 
+  // It has no time after a deactivation, because those turns stay empty.
   [[nodiscard]] std::vector<Interval> left_out(const std::string& person, Interval within) const {
     const auto found = left_out_.find(person);
     if (found == left_out_.end()) return {};
-    return common_times({within}, found->second);
+    return common_times({while_active(person, within)}, found->second);
   }
 
   void for_each_time(const std::string& person, Interval within, const auto& visit) const {
-    if (const auto gone = deactivated_.find(person); gone != deactivated_.end())
-      within.second = std::min(within.second, gone->second);
+    within = while_active(person, within);
     if (within.first >= within.second) return;
     const auto found = left_out_.find(person);
     if (found == left_out_.end()) return visit(within);
@@ -43,6 +43,12 @@ class Presence {
   }
 
  private:
+  [[nodiscard]] Interval while_active(const std::string& person, Interval within) const {
+    if (const auto gone = deactivated_.find(person); gone != deactivated_.end())
+      within.second = std::max(within.first, std::min(within.second, gone->second));
+    return within;
+  }
+
   const std::map<std::string, WallTime>& deactivated_;
   std::map<std::string, std::vector<Interval>> left_out_;
 };

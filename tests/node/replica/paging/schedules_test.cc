@@ -35,9 +35,11 @@ TEST(Schedules, AnswerEveryRecordedCase) {
   for (std::string line; std::getline(file, line); ++cases) {
     const json one = with_user_ids(line);
     SCOPED_TRACE(one["id"].dump() + one["why"].dump());
-    team.apply({{"schedules", {{"case", one["schedule"]}}}});
+    // An edit would not apply to the cases' times, which have passed.
+    const std::string name = "case-" + std::to_string(cases);
+    team.apply({{"schedules", {{name, one["schedule"]}}}});
     for (const char* time : {"instant", "local"}) {
-      EXPECT_EQ(team.read("/schedules/case/on-call?at=" + one.value(time, "")),
+      EXPECT_EQ(team.read("/schedules/" + name + "/on-call?at=" + one.value(time, "")),
                 (json{{"person", one["expected"]},
                       {"people",
                        one["expected"].is_null() ? json::array() : json::array({one["expected"]})},

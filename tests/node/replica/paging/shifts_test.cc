@@ -300,7 +300,7 @@ TEST_F(StandIns, ALayerWithNobodyPresentShowsTheOneBelow) {
 TEST_F(StandIns, EachPlaceOfATurnGetsOne) {
   add_layer({{"a", "b"}, {"b", "c"}, {"d", "e"}});
   send_away("a");
-  EXPECT_EQ(places(), "bc/d");
+  EXPECT_EQ(places(), "bc/de");
   send_away("b");
   EXPECT_EQ(places(), "cd/e");
 }
