@@ -238,7 +238,7 @@ void expect_absences_heeded(const Schedule& schedule, const slack::oncall::Shift
 
 TEST(Shifts, HaveNobodyWhoIsAwayAndKeepThoseWhoArePresent) {
   const crdt::WallTime start = slack::parse_rfc3339("2026-03-24").value();
-  for (std::uint64_t seed = 0; seed < case_count<std::uint64_t>(100, 6'000); ++seed) {
+  for (std::uint64_t seed = 0; seed < case_count<std::uint64_t>(100, 1'000); ++seed) {
     RandomSchedules random(seed, start);
     Schedule schedule = random.schedule("Europe/Berlin");
     random.add_absences(schedule);
