@@ -135,7 +135,7 @@ TEST_F(ApplyQuestions, ReplacingWhoIsOnCallNeedsYesOrThePrintedEdit) {
   apply("people: {bob: {name: Bob, contacts: [{webhook: true}]}}");
   apply(schedule("participants: [ann]"));
   const std::string refusal = apply(schedule("participants: [bob, ann]"), {}, 1);
-  ASSERT_THAT(refusal, AllOf(HasSubstr("to Bob until"), HasSubstr("to layers[0].edits")));
+  ASSERT_THAT(refusal, AllOf(HasSubstr("to Bob;"), HasSubstr("to layers[0].edits")));
   const std::size_t start = refusal.find('{');
   const std::string edit = refusal.substr(start, refusal.rfind('}') + 1 - start);
   EXPECT_THAT(apply(schedule("participants: [ann], edits: [" + edit + "]")), HasSubstr("Applied"));
