@@ -243,7 +243,7 @@ class AlertCommand {
     answer.had_timeout = has_policy_timeout(alert);
     write_answer(*edit, answer);
     if (closes) write_end(*edit, record, request_.actor, around_.now);
-    if (!context_.commit({{{record.key, edit->finish()}}, {}})) return false;
+    if (!context_.commit_edit(record.key, *edit)) return false;
     if (closes) {
       note_end(context_, record.key);
     } else {
@@ -287,7 +287,7 @@ class AlertCommand {
     for (const auto& [home, decision] : by_home) {
       auto edit = context_.edit(home.pages_key(), request_.origin());
       if (edit) write_answer_decision(*edit, decision);
-      if (edit && !edit->empty()) context_.commit({{{home.pages_key(), edit->finish()}}, {}});
+      if (edit) context_.commit_edit(home.pages_key(), *edit);
     }
   }
 

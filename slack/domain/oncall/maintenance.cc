@@ -293,7 +293,7 @@ void note_end_of_maintenance(FeatureContext& context, const std::string& service
                          .text = "ended the maintenance",
                          .subjects = {service},
                          .is_idle = true});
-  if (!edit->empty()) context.commit({{{key, edit->finish()}}, {}});
+  context.commit_edit(key, *edit);
 }
 
 }  // namespace slack::oncall

@@ -135,7 +135,7 @@ bool store_updates(FeatureContext& context, const PublicIncident& shown,
               .detail = last.id});
   if (!shown.source.empty() && edit->document().at(kPublicSourcePath).empty())
     edit->write(kPublicSourcePath, shown.source);
-  return context.commit({{{key, edit->finish()}}, {}});
+  return context.commit_edit(key, *edit);
 }
 
 }  // namespace
@@ -278,7 +278,7 @@ bool correct(FeatureContext& context, const PublicIncident& incident, const std:
                          .text = "corrected an update",
                          .is_idle = is_idle,
                          .adds_up = true});
-  if (!context.commit({{{key, edit->finish()}}, {}})) return false;
+  if (!context.commit_edit(key, *edit)) return false;
   if (is_idle) return true;
   record_on_timeline(
       context, incident, publisher, request,

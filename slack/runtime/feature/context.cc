@@ -22,8 +22,13 @@ bool FeatureContext::update(const std::string& key, crdt::WallTime time,
   auto started = edit(key, {unique_id(), {}, time});
   if (!started) return false;
   write(*started);
-  if (started->empty()) return true;
-  return commit({{{key, started->finish()}}, {}});
+  return commit_edit(key, *started);
+}
+
+// GCC 16 mishandles a braced list in a conditional operand if an exception passes through it.
+bool FeatureContext::commit_edit(const std::string& key, crdt::Edit& edit) {
+  if (edit.empty()) return true;
+  return commit({{{key, edit.finish()}}, {}});
 }
 
 }  // namespace slack

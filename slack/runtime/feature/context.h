@@ -126,6 +126,8 @@ class FeatureContext {
                                                       const RequestOrigin& origin) = 0;
   // Stores and replicates a change made by background work. Returns false if it was refused.
   virtual bool commit(const crdt::Change& change) = 0;
+  // Commits the edit of one document, unless it is empty. The edit must not be used afterwards.
+  bool commit_edit(const std::string& key, crdt::Edit& edit);
   // Edits one document at `time` and commits the result. `write` must not use the context's store.
   bool update(const std::string& key, crdt::WallTime time,
               const std::function<void(crdt::Edit&)>& write);

@@ -239,8 +239,7 @@ bool commit_writes(FeatureContext& context, const Situation& situation, const Re
   Draft draft(*edit, situation);
   write(draft);
   if (draft.changed()) return commit_changes(context, draft);
-  if (edit->empty()) return true;
-  return context.commit({{{key, edit->finish()}}, {}});
+  return context.commit_edit(key, *edit);
 }
 
 bool commit_changes(FeatureContext& context, Draft& draft) {

@@ -210,9 +210,7 @@ bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& t
     if (id != target && !std::ranges::contains(known, id))
       edit->write(source_path(id), id == source ? channel_in_use(*document, id) : "");
   }
-  if (!edit->empty()) {
-    if (!context.commit({{{key, edit->finish()}}, {}})) return false;
-  }
+  if (!context.commit_edit(key, *edit)) return false;
   // An edit has one value for a path, so each of these takes its own.
   return std::ranges::all_of(further, [&](const crdt::Leaf& leaf) {
     return context.update(key, context.slack_time(),

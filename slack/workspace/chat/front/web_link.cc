@@ -22,7 +22,7 @@ bool store_link(Session& session, const Credential& link, const Caller& caller) 
               {caller, sender.signed_at, sender.signed_at + kLinkLifetime});
   crdt::add_marker(*edit);
   crdt::expire_markers(*edit, edit->time());
-  return context.commit({{{link.key(), edit->finish()}}, {}});
+  return context.commit_edit(link.key(), *edit);
 }
 
 }  // namespace
