@@ -98,7 +98,6 @@ enum class Bug {
   kAcknowledgementNeverEnds,
   kNewFailureIsRepeat,
   kSummaryCoversAll,
-  kFlapEndsAcknowledgement,
   kEscalationForgetsPeople,
   kUnheardAlertClosed,
   kHighestSeverityStays,

@@ -27,9 +27,10 @@ std::string dead_end(const std::string& target, oncall::OnCallSetup& setup) {
   return setup.reaches_anyone(target) ? "" : "none of its steps has anyone to notify now";
 }
 
-std::string consequence(const AlertConfig& config) {
+std::string consequence(const AlertConfig& config, oncall::OnCallSetup& setup) {
   const std::string fallback = config.safeguards.fallback_target();
-  if (fallback == oncall::kOperatorsTarget) return "Only the operators are paged";
+  if (fallback == oncall::kOperatorsTarget)
+    return setup.reaches_anyone(fallback) ? "Only the operators are paged" : "Nobody is paged";
   return fallback.empty() ? "Nobody is paged" : "The fallback " + fallback + " is paged instead";
 }
 
@@ -134,7 +135,7 @@ class RouteReview {
     findings_.push_back({"route-to-nobody",
                          "Pages for " + target + " (" + comma_list(causes) +
                              ") reach nobody, because " + reason + ". " +
-                             (is_fallback ? "Nobody is paged" : consequence(config_)),
+                             (is_fallback ? "Nobody is paged" : consequence(config_, setup_)),
                          "Correct the name, the policy or its schedule with `muster apply`"});
   }
 
@@ -173,7 +174,7 @@ class RouteReview {
     findings_.push_back(
         {"severity-pages-nobody",
          "These heartbeats have no service, and no rule or severity pages for them: " +
-             abridged_names(unrouted_heartbeats_) + ". " + consequence(config_),
+             abridged_names(unrouted_heartbeats_) + ". " + consequence(config_, setup_),
          "Give each a service, under Settings > Alerts or with `muster apply`", needs_routes()});
   }
 
@@ -309,7 +310,7 @@ class RouteReview {
       }
       findings_.push_back({"rule-pages-nobody",
                            rule_name(i) + " has no `page`, and can take an alert of " + label +
-                               " from a later rule that has one. " + consequence(config_),
+                               " from a later rule that has one. " + consequence(config_, setup_),
                            remedy, false});
     }
   }
@@ -321,7 +322,7 @@ class RouteReview {
           {"severity-pages-nobody",
            "Alerts of " + escape_control(severity.label) +
                " without a service are urgent, and no rule or severity pages for them. " +
-               consequence(config_),
+               consequence(config_, setup_),
            "Give them a rule with `page`, `service` or `notify: false`", false});
     }
   }
@@ -414,7 +415,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
     if (reason.empty()) continue;
     problems.push_back(
         std::string("A page for ").append(policy).append(" reaches nobody, because "));
-    problems.back().append(reason).append(". ").append(consequence(config));
+    problems.back().append(reason).append(". ").append(consequence(config, setup));
   }
   if (routing.on_trial)
     problems.push_back(
@@ -423,7 +424,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
         " is on trial, so nobody is paged");
   if (is_unrouted(routing)) {
     problems.push_back("It is urgent, and no rule or severity pages for it. " +
-                       consequence(config));
+                       consequence(config, setup));
   }
   return problems;
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 
 namespace slack::alerts {
@@ -53,7 +54,9 @@ std::string fallback_of_request(const PageStart& start, oncall::OnCallSetup& set
   const auto service =
       setup.policy(target) || setup.schedule(target) ? std::nullopt : setup.service(target);
   const bool is_named = fallback == (service ? service->policy : target);
-  return is_named || PersonId(target).is_person() ? "" : fallback;
+  const bool has_none =
+      PersonId(target).is_person() || crdt::injected(crdt::Bug::kPersonsPageHasNoFallback);
+  return is_named || has_none ? "" : fallback;
 }
 
 std::optional<Assessment> assess_request(Moment& moment, const Home& home,

@@ -32,13 +32,17 @@ void find_pages(const AlertCase& alert, const Standing& standing, Chain& chain) 
   const AlertRecord& record = alert.record;
   const std::string& policy = chain.round.policy;
   const Closure* closure = record.overruled_closure();
-  crdt::WallTime follows;
+  const PageEntry* first = nullptr;  // That follows the latest spent answer.
   for (const PageEntry& entry : record.pages) {
     const bool is_own = entry.policy == policy;
     if (!is_own && alert.routing.policies.contains(entry.policy)) continue;
+    const crdt::WallTime follows = first == nullptr ? crdt::WallTime() : first->follows;
     if (entry.follows > follows && entry.follows <= standing.spent_until) {
-      follows = entry.follows;
+      first = &entry;
       chain.pages.clear();
+    } else if (entry.follows < follows &&
+               (entry.follows != crdt::WallTime() || entry.number == first->number)) {
+      continue;  // Its peer did not have that answer.
     }
     const bool takes_place = !entry.is_fallback && escalates(&entry) &&
                              !entry.progress()->tried.empty() && alert.is_covered(entry.version);
@@ -142,6 +146,12 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
       obeyed != nullptr && (obeyed == standing.deciding || record.pattern().joined.empty());
   chain.round.follows = spends ? standing.latest->given.at : standing.spent_until;
   chain.first = chain.round;
+  // Whoever has been passed the alert stays before the chain until their steps have run out.
+  for (const PageEntry& entry : record.pages) {
+    if (entry.policy == policy && record.is_this_episode(entry.version))
+      chain.first = entry.handed_to.empty() ? chain.round : chain.part_of(entry);
+  }
+  chain.first.next_step = 0;
   chain.first.begins_again = record.overruled_closure() != nullptr;
   if (obeyed == nullptr) {
     const auto began = std::ranges::find(record.answers, standing.spent_until,

@@ -100,7 +100,8 @@ class Escalation {
         return chain_.part_of(*entry);
     }
     if (!last_->ran_out_at && !goes_on(*chain_.last)) return resumed(std::move(need));
-    if (auto next = last_->ran_out_at ? next_part() : std::nullopt) return next;
+    const bool is_over = last_->ran_out_at || (last_->tried.empty() && !reaches_anyone(need));
+    if (auto next = is_over ? next_part() : std::nullopt) return next;
     return is_next_round_due() ? std::optional(chain_.round) : std::nullopt;
   }
 
@@ -132,17 +133,19 @@ class Escalation {
            (!last_->is_waiting && chain_.last->version.reported < alert_.record.pattern().relisted);
   }
 
-  // It counts from the end of the policy's steps, or from that of the fallback's without those.
+  // It counts from the end of the policy's steps, or from that of the fallback's without a policy.
   [[nodiscard]] std::optional<crdt::WallTime> repeat_time() const {
     const Progress* page = has_run_out(chain_.own) ? chain_.own->progress() : last_;
+    const bool has_escalated =
+        page != nullptr && chain_.own == nullptr && !chain_.round.is_fallback;
     const std::optional<std::chrono::seconds>& pause = alert_.safeguards().repeat_after;
-    if (page == nullptr || !page->ran_out_at || !pause ||
+    if (page == nullptr || !(page->ran_out_at || has_escalated) || !pause ||
         crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
       return std::nullopt;
+    crdt::WallTime ran_out = has_escalated ? page->started_at : page->ran_out_at.value();
     // A page whose last wait ended during an outage is marked as run out only afterwards.
-    const crdt::WallTime ran_out =
-        around_.past(page->steps == 0 ? *page->ran_out_at
-                                      : std::min(*page->ran_out_at, page->last_step.ends_at()));
+    if (page->steps > 0) ran_out = std::min(ran_out, page->last_step.ends_at());
+    ran_out = around_.past(ran_out);
     // No answer could reach this peer since a round was delivered. A report can also come by mail.
     const bool is_slowed =
         around_.deserted_since && !page->reached.empty() &&

@@ -150,6 +150,8 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
   const auto stands_for_policy = [&](const std::string& answered) {
     return answered == policy || (inherits && !routing.policies.contains(answered));
   };
+  const crdt::WallTime changed_at =
+      std::max({record.end.at, record.pattern().failed_anew, record.pattern().rose_at});
   Standing standing;
   for (const PageEntry& entry : record.pages) {
     if (stands_for_policy(entry.policy))
@@ -160,9 +162,11 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
                    : one.policies && std::ranges::none_of(*one.policies, stands_for_policy))
       continue;
     standing.latest = &one;
-    // A late answer to an earlier firing or severity does not displace one to the present.
-    if (standing.deciding != nullptr && is_current(standing.deciding->version) &&
-        (!is_current(one.version) || crdt::injected(crdt::Bug::kEarliestAnswerDecides)))
+    // An answer that comes after the firing or the severity that it is about changes nothing.
+    const bool is_late =
+        one.version.reported < changed_at ? one.given.at > changed_at : one.policy.has_value();
+    if (standing.deciding != nullptr &&
+        (is_current(one.version) ? crdt::injected(crdt::Bug::kEarliestAnswerDecides) : is_late))
       continue;
     const bool saw_severity =
         covers_severity(one.version, routing, settings) ||

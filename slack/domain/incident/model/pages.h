@@ -76,7 +76,7 @@ struct PageStart {
 
   // These are for a page without alerts. See slack/domain/alert/requests.h.
   std::string request{};     // The id of the first page.
-  std::string requested{};   // That page's target.
+  std::string requested{};   // That page's target. A page for alerts has their policy here.
   crdt::WallTime follows{};  // These two are as in a PageEntry.
   std::uint32_t next_step = 0;
 
@@ -171,12 +171,12 @@ struct PageAlerts {
   bool is_quiet = false;     // They are not urgent, so the page ends once it has reached someone.
   bool is_handover = false;  // A person has passed them on, so the policy is not repeated.
   std::string rooms{};       // Those of their service. See join_names().
-  std::string other_policies{};  // That they page too, and that an answer does not stop.
-  bool is_back = false;          // They have paged before, and had ended.
+  std::string unused{};
+  bool is_back = false;  // They have paged before, and had ended.
 
   static auto fields(auto& self) {
     return std::tie(self.count, self.first, self.has_hidden, self.is_fallback, self.is_quiet,
-                    self.is_handover, self.rooms, self.other_policies, self.is_back);
+                    self.is_handover, self.rooms, self.unused, self.is_back);
   }
 };
 

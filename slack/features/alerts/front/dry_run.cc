@@ -35,8 +35,9 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     std::set<std::string> paged = routing.policies;
     std::erase_if(paged, [&](const std::string& policy) { return !setup.reaches_anyone(policy); });
     const std::vector<std::string> problems = review_alert(config, routing, setup);
-    if (!problems.empty() && !routing.on_trial && !config.safeguards.fallback.empty())
-      paged.insert(config.safeguards.fallback);
+    if (const std::string fallback = config.safeguards.fallback_target();
+        !problems.empty() && !routing.on_trial && setup.reaches_anyone(fallback))
+      paged.insert(fallback);
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
                       {"rule", rule.position ? nlohmann::json(*rule.position) : nlohmann::json()},

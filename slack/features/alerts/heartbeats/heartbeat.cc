@@ -125,7 +125,7 @@ bool store_beat(FeatureContext& context, const std::string& name, const std::str
     }
     if (failure) {
       edit.write("failed", pack(now));
-      edit.write("missed", pack(now));  // So that an alert that fires is not raised again.
+      edit.write("missed", pack(now));
     }
     const crdt::Leaf* sender = edit.document().winner(kBeatSenderPath);
     if (sender == nullptr || sender->value != token) edit.write(kBeatSenderPath, token);

@@ -216,9 +216,12 @@ void HeartbeatMonitor::examine(const std::string& name) {
   } else if (shares_page(name, *state)) {
     return;
   }
+  // Each failure of a job is a report.
+  const bool fails_again = state->has_failed && alert->firing() &&
+                           state->beat > alert->pattern().arrived && !queue_.at(name).is_raised;
   const bool raises =
       missing &&
-      (!(reported && alert->firing()) ||
+      (!(reported && alert->firing()) || fails_again ||
        is_due_again(missing_event(name, *state), service, *alert)) &&
       !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
@@ -238,7 +241,9 @@ void HeartbeatMonitor::examine(const std::string& name) {
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
   const AlertEvent event =
       raises ? event_to_raise(name, *state, *alert) : AlertEvent{EventAction::kResolve, name};
-  if (report(**config, service, event) && !state->output.empty()) drop_job_output(context_, name);
+  if (!report(**config, service, event)) return;
+  queue_.at(name).is_raised = raises;
+  if (!state->output.empty()) drop_job_output(context_, name);
 }
 
 }  // namespace slack::alerts

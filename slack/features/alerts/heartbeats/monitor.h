@@ -40,7 +40,8 @@ class HeartbeatMonitor final : public work::Worker {
     crdt::WallTime declared_at;
     std::optional<crdt::Instant> since{};
     std::optional<crdt::Instant> wrong_since{};  // Since when the alert has been out of date.
-    std::string preface{};  // The CutOffPage::text() that this peer has given the alert.
+    std::string preface{};   // The CutOffPage::text() that this peer has given the alert.
+    bool is_raised = false;  // This peer has reported the alert for this beat.
   };
 
   void examine_soon(const std::string& name) { queue_.wait_until(name, context_.now().steady); }

@@ -211,7 +211,13 @@ class CrossedAnswers {
       return !one.has_alerts && one.start.target == target;
     });
     if (page == pages_.rend()) return "";
-    const std::optional<Answer> answer = page->latest_answer();
+    std::optional<Answer> answer;
+    for (const Page& one : pages_) {
+      const Answer given = one.latest_answer().value_or(Answer());
+      if (one.start.request == page->start.request &&
+          given.at > (answer ? answer->at : page->start.follows))
+        answer = given;
+    }
     std::string state = page->waiting() ? "is not acknowledged" : "has ended";
     if (answer && (answer->mutes() || answer->kind == Answer::Kind::kAcknowledge))
       state = answered_state_text(*answer);

@@ -117,9 +117,8 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
   const alerts::AlertRecord& first = batch.alerts.front()->record;
   PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()), .rooms = batch.rooms};
   if (!name_page_in_records(ref, batch)) return;
-  named.is_back = std::ranges::all_of(batch.alerts, [&](const WatchedAlert* alert) {
-    return is_back(alert->record, context_.cluster_time());
-  });
+  named.is_back = std::ranges::all_of(
+      batch.alerts, [&](const WatchedAlert* alert) { return is_back(context_, alert->record); });
   const PageText words = text_of_alerts(watch_, batch.alerts, batch.alerts.size(), true);
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;

@@ -93,7 +93,7 @@ void Escalator::examine(const Home& id) {
     const crdt::WallTime as_of = page.steps.empty() ? page.start.at : page.steps.back().ends_at();
     if (!page.waiting() || page.hold || !queue_.reached(id, turns_.trusts_at(as_of))) continue;
     queue_messages(one);
-    if (page.escalating()) advance(one);
+    if (page.escalating()) advance(one, page.has_alerts ? crdt::WallTime() : incident.phase.time());
   }
   queue_.at(id).keys_read = KeysRead(setup);
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
@@ -132,7 +132,7 @@ bool Escalator::is_time_to_change(const ExaminedPage& one, crdt::Instant due) {
   return true;
 }
 
-void Escalator::advance(const ExaminedPage& one) {
+void Escalator::advance(const ExaminedPage& one, crdt::WallTime resumed_at) {
   const Page& page = one.page;
   const Policy policy = policy_of(page, one.setup);
   const crdt::WallTime nominal = next_step_due(one.incident, page, policy, one.setup);
@@ -144,7 +144,8 @@ void Escalator::advance(const ExaminedPage& one) {
     due = std::max(due, one.seen.at + kOtherPeersWait);
   }
   const crdt::WallTime now = context_.cluster_time();
-  const crdt::WallTime time = nominal + kCatchUpMax < now ? now : std::min(nominal, now);
+  const crdt::WallTime time =
+      nominal + kCatchUpMax < now ? now : std::min(std::max(nominal, resumed_at), now);
   if (is_time_to_change(one, due))
     begin_next_step(store_, one.incident, page, policy, one.setup, time);
 }

@@ -64,7 +64,8 @@ class Escalator final : public work::Worker {
   void home_changed(const Home& incident, std::uint64_t row);
   void examine(const Home& id);
   void follow_requests(const Home& id, std::optional<crdt::WallTime> closed_at);
-  void advance(const ExaminedPage& one);
+  // No step is dated before `resumed_at`, so that a pause makes up for none.
+  void advance(const ExaminedPage& one, crdt::WallTime resumed_at);
   void queue_messages(const ExaminedPage& one);
   void report_missing_provider(const ExaminedPage& one, const Recipient& recipient,
                                std::uint32_t steps);

@@ -6,6 +6,7 @@
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/pages/step_people.h"
 #include "slack/runtime/feature/packed.h"
@@ -39,7 +40,7 @@ std::string why_after_answer(const alerts::AlertRecord& record, const Answer& an
 // Returns "" for the first page of a firing, whose route says why.
 std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& record,
                             const alerts::PageNeed& need) {
-  if (is_back(record, context.cluster_time()))
+  if (is_back(context, record))
     return "It is back. If that is expected, hold it with a maintenance window.";
   const auto ended =
       std::ranges::find(record.answers, record.pages.back().follows,
@@ -233,17 +234,20 @@ void note_newcomers(FeatureContext& context, const Page& page, const Policy& pol
               people, setup, setup.peer().now);
 }
 
-bool is_back(const alerts::AlertRecord& record, crdt::WallTime now) {
+bool is_back(FeatureContext& context, const alerts::AlertRecord& record) {
   const alerts::PageEntry& entry = record.pages.back();
+  const alerts::Routing now{.severity = entry.version.severity,
+                            .is_urgent = !entry.version.is_quiet};
   const auto earlier = std::find_if(
       record.pages.rbegin() + 1, record.pages.rend(), [&](const alerts::PageEntry& one) {
-        return one.policy == entry.policy && one.version.severity == entry.version.severity;
+        return one.policy == entry.policy &&
+               covers_severity(one.version, now, settings_of(context));
       });
   if (earlier == record.pages.rend() || record.overruled_closure() != nullptr) return false;
   const alerts::AlertVersion& seen = earlier->version;
   return !record.is_this_firing(seen) && seen.reported >= record.pattern().widened &&
          (seen.reported > record.end.at ? seen.reported < record.pattern().rose_at
-                                        : now < record.end.at + kBackWithin);
+                                        : context.cluster_time() < record.end.at + kBackWithin);
 }
 
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,

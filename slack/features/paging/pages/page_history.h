@@ -24,7 +24,7 @@ void note_newcomers(FeatureContext& context, const Page& page, const Policy& pol
 
 // Whether the record's last page is the first since a return, and the alert has had such a page
 // before it ended or fell.
-[[nodiscard]] bool is_back(const alerts::AlertRecord& record, crdt::WallTime now);
+[[nodiscard]] bool is_back(FeatureContext& context, const alerts::AlertRecord& record);
 // REQUIRES that the record's last page is the one for `need`.
 void note_page_start(FeatureContext& context, const alerts::AlertRecord& record,
                      const alerts::PageNeed& need, const PageAlerts& named);

@@ -75,7 +75,7 @@ TEST(EventKey, ATriggerAfterAPersonResolvedOpensAnotherIncident) {
   }
 }
 
-TEST(EventKey, AHigherSeverityIsShownAndPagedOnceAfterAnAcknowledgement) {
+TEST(EventKey, AHigherSeverityIsShownOnceAndEachRiseRings) {
   Pager team(json::parse(R"({"alerts": {"rules": [{"page": "checkout"}]}})"));
   trigger_key(team, "Disk", 0, "warning");
   team.wait(1s);
@@ -84,12 +84,12 @@ TEST(EventKey, AHigherSeverityIsShownAndPagedOnceAfterAnAcknowledgement) {
     trigger_key(team, "Disk", 1, severity);
     team.wait(2s);
   }
-  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy ann"));
   EXPECT_EQ(team.only().severity, "1");
   EXPECT_EQ(team.only().mentions("severity=critical"), 1);
   resolve_key(team, "Disk");
   team.wait(90s);
-  EXPECT_THAT(team.received(), SizeIs(2));
+  EXPECT_THAT(team.received(), SizeIs(3));
   EXPECT_EQ(fired_and_resolved(team.only()), std::pair(2, 2));
 }
 

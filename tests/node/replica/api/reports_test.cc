@@ -314,7 +314,7 @@ TEST(ApiInsights, SearchAndTasksRevealNothingOfAnIncidentThatTheCallerMayNotSee)
   };
   const auto add_incident = [&](const char* channel) {
     for (const char* command : {"declare Otter sev 1\nadd feed the otter", "cause: an otter",
-                                "page checkout", "ack", "resolve"}) {
+                                "page <@U1>", "ack", "resolve"}) {
       team.ir(command, "U1", 0, channel);
       team.wait(2s);
     }

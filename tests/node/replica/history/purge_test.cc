@@ -54,7 +54,7 @@ TEST_F(AlertPurge, TakesTheRecordTheHistoryAndThePagesOfOneAlert) {
 
   static_cast<void>(team.news());
   leak();
-  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));  // His step has stayed due.
   team.recover("hunter2");
   team.wait(70s);
   EXPECT_EQ(team.listed("Login hunter2")["state"], "resolved");

@@ -105,11 +105,11 @@ TEST(Attention, UndoingAResolutionContinuesTheEscalation) {
 }
 
 TEST(Attention, ReopeningContinuesThePageOfAPerson) {
-  Pager team;
-  team.ir("page checkout");
+  Pager team(with_fallback());
+  team.ir("page checkout", "U5");
   team.wait(1s);
   team.ir("resolve");
-  team.wait(2min);
+  team.wait(3min);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
   team.ir("reopen");
   team.wait(2s);
@@ -198,7 +198,7 @@ TEST(Attention, AnAcknowledgementTimesOutWhateverTheGroupsOtherAlertsDo) {
   EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("on one"));
 }
 
-TEST(Attention, AFlappingAlertReachesTheNextStepAndASecondBlipDoesNot) {
+TEST(Attention, AFlappingAlertReachesTheNextStepWhenThatIsDue) {
   const app::OnePeer one_peer;
   for (const auto pause : {5s, 100s}) {
     SCOPED_TRACE(pause.count());
@@ -208,7 +208,9 @@ TEST(Attention, AFlappingAlertReachesTheNextStepAndASecondBlipDoesNot) {
       team.wait(10s);
       resolve_key(team, "Disk");
       team.wait(pause);
-      EXPECT_TRUE(flap > 2 || !std::ranges::contains(team.received(), "ntfy bob"));
+      if (flap <= 2) {
+        EXPECT_EQ(std::ranges::contains(team.received(), "ntfy bob"), flap == 2 && pause == 100s);
+      }
     }
     EXPECT_THAT(team.received(), Contains("ntfy bob"));
   }
@@ -250,7 +252,7 @@ TEST(Attention, WhoeverFollowsAPersonWhoHasLeftIsPagedAtOnce) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy cy", "ntfy bob"));
 }
 
-TEST(Attention, APolicyThatStartsAgainAtOnceStillPagesTheFallback) {
+TEST(Attention, SomeoneWhoTakesAnEmptyPlaceRingsAtOnceAndDoesNotDelayTheFallback) {
   Pager team(with_fallback());
   const json shift{{"user", "U1"},
                    {"start", slack::timestamp_text(team.now() + 30s)},
@@ -260,11 +262,10 @@ TEST(Attention, APolicyThatStartsAgainAtOnceStillPagesTheFallback) {
                   {"notify": [{"schedule": "primary"}]},
                   {"notify": [{"person": "U2"}], "wait": "1m"}]})")}}}});
   team.fire();
-  team.wait(55s);
-  EXPECT_THAT(team.received(), ElementsAre("ntfy bob"));
-  team.wait(10s);
-  EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy bob", "ntfy cy", "ntfy ann"));
-  EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
+  team.wait(35s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy bob", "ntfy ann"));
+  team.wait(30s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy bob", "ntfy ann", "ntfy cy"));
 }
 
 TEST(Attention, AClockThatWasTwoDaysAheadDelaysNoStepAndNoRepetition) {

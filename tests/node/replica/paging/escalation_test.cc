@@ -49,7 +49,7 @@ TEST(Escalation, EndsWithItsAlertAndStartsAgainForANewOne) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
   team.deliver({team.alert("web1", {{"severity", "critical"}})});
   team.wait(1s);
-  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
 }
 
 TEST(Escalation, ACriticalAlertPagesWhenItJoinsAWarningOrAStorm) {
@@ -109,8 +109,10 @@ TEST(Escalation, EachStepAsksTheScheduleForItsOwnTime) {
   team.wait(10s);
   EXPECT_EQ(team.only().lead, "U1");
   EXPECT_THAT(team.ir("oncall take 2h", "U2"), HasSubstr("Done"));
-  team.wait(1min);
+  team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
+  team.wait(1min);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy bob"));
 }
 
 TEST(Escalation, AnAcknowledgementTimesOutAndSoDoesASecondOneThroughTheSameLink) {
@@ -141,7 +143,7 @@ TEST(Escalation, StartsFromACommandASeverityOrAPlaybook) {
     team.ir("ack");
     team.wait(1s);
     team.requests.clear();
-    team.ir(command);
+    team.ir(command, "U2");
     team.wait(1s);
     EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
   }
@@ -170,7 +172,7 @@ TEST(Escalation, ANearMissOfACommandGetsAQuestionAndAddsNoTask) {
   EXPECT_THAT(team.ir("oncall primray"), HasSubstr("There is no schedule"));
   EXPECT_THAT(team.ir("page primary"), HasSubstr("Nobody is on call for primary"));
   EXPECT_THAT(team.read("/incidents/T1/C1/tasks")["tasks"], IsEmpty());
-  team.ir("page <@U2|bob> and checkout");
+  team.ir("page <@U2|bob> and checkout", "U3");
   team.wait(1s);
   EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy ann", "ntfy bob"));
 }

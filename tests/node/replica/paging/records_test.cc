@@ -138,7 +138,8 @@ TEST(AlertRecords, APublicReportOfAKeyRevealsNothingOfAPrivateOne) {
     const std::string timeline = "/incidents/" + answer.value("incident", "") + "/timeline";
     EXPECT_THAT(team.read("/alerts", {kReader}).dump() + team.read(timeline, {kReader}).dump(),
                 Not(HasSubstr("Breach")));
-    EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
+    const bool is_urgent = std::string_view(severity) != "warning";
+    EXPECT_THAT(team.attentions(), ElementsAre(is_urgent ? "escalating" : ""));
   }
 }
 

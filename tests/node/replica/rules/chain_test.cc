@@ -49,20 +49,58 @@ TEST_F(OneChain, RunsAheadToSomeoneWithAnotherProvider) {
   EXPECT_THAT(team.news(), Contains("sms +15005550003"));
 }
 
-TEST_F(OneChain, APersonsPageOfAServiceHasTheFallbackAndTwoRoundsAndSaysWhy) {
-  team.ir("page shop: cannot pay");
-  team.wait(9min);
-  EXPECT_THAT(team.news(),
-              ElementsAre("ntfy ann", "ntfy bob", "ntfy cy", "ntfy ann", "ntfy bob", "ntfy cy"));
-  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("cannot pay"));
-  team.wait(3min);
-  EXPECT_THAT(team.news(), IsEmpty());
+TEST_F(OneChain, APersonsPageOfAServiceOrAPolicyHasTheFallbackAndOneRoundAndSaysWhy) {
+  for (const std::string target : {"shop", "checkout"}) {
+    team.ir("page " + target + ": cannot pay", "U5");
+    team.wait(6min);
+    EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob", "ntfy cy"));
+    EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("cannot pay"));
+  }
 }
 
-TEST_F(OneChain, APersonsPageOfAPolicyHasNoFallback) {
-  team.ir("page checkout: cannot pay");
-  team.wait(150s);
+TEST_F(OneChain, TheOperatorsAreTheFallbackUnlessThatIsTurnedOff) {
+  team.apply(json::parse(R"({"safeguards": null, "people": {"olga":
+      {"operator": true, "contacts": [{"ntfy": "olga"}]}}})"));
+  team.trigger("Disk");
+  team.wait(125s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob", "ntfy olga"));
+  team.say("Disk", "ack");
+  EXPECT_THAT(team.apply({{"safeguards", {{"fallback", "never"}}}}).dump(),
+              Not(HasSubstr("no such")));
+  team.trigger("Queue");
+  team.wait(125s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST_F(OneChain, ARiseRingsWhoeverHasBeenPassedTheAlert) {
+  team.trigger("Disk");
+  team.say("Disk", "reassign managers");
+  team.open("POST", team.last("ntfy").link());
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy cy"));
+  team.trigger("Disk", "critical");
+  team.wait(5s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
+}
+
+TEST_F(OneChain, AFallToASeverityThatIsNotUrgentWakesNobodyElse) {
+  team.trigger("Disk", "critical");
+  team.trigger("Disk", "warning");
+  team.wait(3min);
+  EXPECT_THAT(team.news(), Not(Contains("ntfy bob")));
+  EXPECT_EQ(team.listed("Disk")["silence"]["reason"], "not_urgent");
+}
+
+TEST_F(OneChain, TheLinkOfAnAlertThatIsBackStartsAWindowForItAlone) {
+  team.trigger("Disk");
+  EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body, Not(HasSubstr("do=hold")));
+  team.recover("Disk");
+  team.trigger("Disk");
+  const std::string link = team.last("ntfy").link();
+  EXPECT_THAT(team.open("GET", link).body, HasSubstr("do=hold"));
+  EXPECT_THAT(team.open("POST", link + "&do=hold", 1).body, HasSubstr("window holds it"));
+  team.trigger("Queue");
+  EXPECT_EQ(team.listed("Disk")["silence"]["reason"], "maintenance");
+  EXPECT_EQ(team.listed("Queue")["attention"], "escalating");
 }
 
 TEST_F(OneChain, EachOfTwoAlertsTriesEveryoneWhoTakesTurns) {

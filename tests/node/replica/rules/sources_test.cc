@@ -31,14 +31,14 @@ struct SourceKinds : testing::Test {
   const json kuma{{"heartbeat", {{"status", 0}}}, {"monitor", {{"id", 4}, {"name", "Site"}}}};
 };
 
-TEST_F(SourceKinds, AnEventAfterSixHoursEndsAnAcknowledgementButNotASnooze) {
+TEST_F(SourceKinds, AnEventAfterThreeHoursEndsAnAcknowledgementButNotASnooze) {
   hold_answers_for_a_day();
   team.trigger("Backup");
   answer();
-  pass_to(team.now() + 5h);
+  pass_to(team.now() + 170min);
   team.trigger("Backup");
   EXPECT_THAT(team.news(), IsEmpty());
-  pass_to(team.now() + 6h);
+  pass_to(team.now() + 3h);
   EXPECT_EQ(team.trigger("Backup", "error", 1)["action"], "repeated");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   EXPECT_THAT(team.last("ntfy").text(), HasSubstr("It has happened again"));
@@ -68,6 +68,43 @@ TEST_F(SourceKinds, ANewTextWithoutAKeyEndsAnAcknowledgementOnceAnHour) {
     if (std::string_view(why) == "One") answer();
   }
   EXPECT_THAT(team.news(), IsEmpty());
+}
+
+TEST_F(SourceKinds, AnotherHostIsANewText) {
+  hold_answers_for_a_day();
+  for (const char* host : {"host db1", "host db2"}) {
+    send({{"title", "Backup failed"}, {"description", host}});
+    answer();
+  }
+}
+
+TEST_F(SourceKinds, AJobThatFailsAgainAfterThreeHoursRings) {
+  hold_answers_for_a_day();
+  team.apply({{"heartbeats", {{"backup", {{"every", "1d"}, {"service", "shop"}}}}}});
+  const auto fail_after = [&](std::chrono::minutes pause) {
+    pass_to(team.now() + pause);
+    team.write("POST", "/alerts/heartbeats/backup/fail", json::object());
+    team.wait(5s);
+  };
+  fail_after(1min);
+  answer();
+  fail_after(170min);
+  EXPECT_THAT(team.news(), IsEmpty());
+  fail_after(180min);
+  answer();
+}
+
+TEST_F(SourceKinds, AnEditThatMakesAStaleAlertUrgentWaitsForItsNextReport) {
+  team.trigger("Backup", "warning");
+  answer();
+  pass_to(team.now() + std::chrono::days(20));
+  EXPECT_EQ(reason("Backup"), "stale");
+  team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"urgent", {"1", "2", "3"}}}}}}});
+  team.wait(5s);
+  EXPECT_EQ(reason("Backup"), "stale");
+  EXPECT_THAT(team.news(), IsEmpty());
+  team.trigger("Backup", "warning");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
 TEST_F(SourceKinds, AnAlertThatIsReportedOncePagesWhenItsAnswerEndsAndOffersClose) {

@@ -61,9 +61,10 @@ class OperatedShop : public Shop {
   }
 
  private:
+  // Olga is not the fallback, so that she gets only what Muster says about itself.
   static std::string with_operator(const std::string& more) {
-    json file =
-        json::parse(R"({"people": {"olga": {"operator": true, "email": "olga@shop.test"}}})");
+    json file = json::parse(R"({"people": {"olga": {"operator": true, "email": "olga@shop.test"}},
+                        "safeguards": {"fallback": "never"}})");
     file.merge_patch(json::parse(more));
     return file.dump();
   }

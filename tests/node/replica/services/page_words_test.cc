@@ -61,14 +61,16 @@ TEST(PageWords, APartialAnswerSaysWhatStillRings) {
               HasSubstr("Nobody else will be paged"));
 }
 
-TEST(PersonsPage, AnEscalationAtTheEndOfTheFirstRoundBeginsTheSecondAtOnce) {
+TEST(PersonsPage, EscalatesToTheFallbackAndNoFurther) {
   Shop team(R"({"safeguards": {"fallback": "managers"}})");
   team.ir("page shop: cannot pay");
-  team.wait(130s);
-  ASSERT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy bob", "ntfy cy"));
-  team.ir("escalate", "U3");
+  team.wait(1s);
+  team.ir("escalate", "U2");
   team.wait(5s);
-  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  ASSERT_THAT(team.news(), ElementsAre("ntfy bob", "ntfy cy"));
+  EXPECT_THAT(team.ir("escalate", "U3"), HasSubstr("no further step"));
+  team.wait(5s);
+  EXPECT_THAT(team.news(), IsEmpty());
 }
 
 TEST(PageReasons, DoNotBlameSomeoneWhoseAnswerAPartitionMayHide) {

@@ -292,7 +292,7 @@ TEST(StartedPages, UndoCancelsThePageAndNoEarlierChange) {
   team.wait(1s);
   EXPECT_THAT(team.ir("undo"), HasSubstr("canceled the page"));
   team.wait(2min);
-  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
   EXPECT_THAT(team.ir("list"), HasSubstr("check the disks"));
 }
 

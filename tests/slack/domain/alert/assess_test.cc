@@ -148,6 +148,50 @@ TEST(AssessLaws, AnAcknowledgementOfAnEarlierReleaseCountsFromItsConversion) {
   EXPECT_EQ(alert.result().until, kFiredAt + 24h);
 }
 
+// The firing has begun an hour after the one that was answered.
+Assessment assess_stored(const ReportPattern& pattern, const Answer& answer) {
+  AssessedRecord alert;
+  Listing listing = alert.record.current();
+  listing.pattern = pattern;
+  crdt::Document document;
+  crdt::Edit edit(document, {1}, {crdt::request_id_of({"report"}), ""}, {1});
+  write_listing(edit, {}, listing);
+  write_details(edit, alert.record.details.value());
+  write_resolution(edit, {}, {.at = kFiredAt - 1h});
+  edit.write("ack", pack(RecordedAnswer{{kFiredAt - 2h, {}, listing.severity}, 1, answer}));
+  document.apply(edit.finish());
+  alert.record = read_record(alert.record.key, document);
+  return alert.result();
+}
+
+TEST(StoredAnswers, ThoseOfTheLastReleaseCoverTheFiringThatTheyCovered) {
+  const Answer snooze{Answer::Kind::kSnooze, kFiredAt - 2h, "U1", 8h};
+  const Answer acknowledgement{.at = kFiredAt - 2min, .by = "U1"};
+  ReportPattern pattern{.is_from_start = true, .episode_began = kFiredAt};
+  EXPECT_EQ(assess_stored(pattern, snooze).attention, Attention::kMuted);
+  EXPECT_EQ(assess_stored(pattern, acknowledgement).attention, Attention::kEscalating);
+  pattern.has_episodes = true;
+  EXPECT_EQ(assess_stored(pattern, snooze).attention, Attention::kEscalating);
+  pattern = {.is_from_start = true, .episode_began = kFiredAt - 3h, .released_flaps = 3};
+  EXPECT_EQ(assess_stored(pattern, acknowledgement).attention, Attention::kAcknowledged);
+}
+
+TEST(StoredAnswers, EachPolicyKeepsItsLatestOnes) {
+  RecordedAnswers answers;
+  const auto add = [&](const std::string& policy, std::uint32_t number) {
+    return add_answer(
+        answers,
+        {.number = number, .given = {.at = kFiredAt + 1s * number, .by = "U1"}, .policy = policy});
+  };
+  EXPECT_TRUE(add("data", 1));
+  for (std::uint32_t number = 2; number < 3 * kAnswersKept; ++number)
+    EXPECT_TRUE(add("web", number));
+  EXPECT_FALSE(add("web", 2));
+  EXPECT_FALSE(add("data", 1));
+  EXPECT_EQ(answers.size(), kAnswersKept + 1);
+  EXPECT_EQ(answers.front().policy, "data");
+}
+
 // Its alert pages "web", and was firing under release 0.3.0.
 struct InheritedRecord : AssessedRecord {
   InheritedRecord() {
