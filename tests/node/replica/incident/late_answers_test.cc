@@ -53,7 +53,8 @@ TEST_F(LateAnswers, StillAnswerAnEarlierAlert) {
   team.wait(20s);
   team.trigger("Memory");
   retry(typed);
-  EXPECT_THAT(team.last_ephemeral("U1"), AllOf(HasSubstr("Disk"), Not(HasSubstr("Memory"))));
+  EXPECT_THAT(team.last_ephemeral("U1"),
+              AllOf(HasSubstr("This covers Disk."), HasSubstr("Still ringing for you: Memory.")));
 }
 
 TEST_F(LateAnswers, LeaveANamedAlertThatHasFiredAgain) {

@@ -59,7 +59,7 @@ TEST(Attention, AnAlertThatIsReportedOnlyOnceStaysClosed) {
   Pager team(with_fallback());
   trigger_key(team, "Disk");
   team.wait(1s);
-  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}});
+  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}, {"confirm", true}});
   team.wait(4min);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
   EXPECT_THAT(team.read("/alerts?state=closed")["alerts"], SizeIs(1));
@@ -69,7 +69,7 @@ TEST(Attention, AHeartbeatThatIsStillMissingPagesAgainAfterAResolution) {
   Pager team(with_fallback(R"({"heartbeats": {"backup": {"every": "10s", "grace": "1s",
                                                          "severity": "critical"}}})"));
   team.wait(20s);
-  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}});
+  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}, {"confirm", true}});
   team.wait(115s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
   team.wait(10s);
@@ -94,7 +94,7 @@ TEST(Attention, UndoingAResolutionContinuesTheEscalation) {
     team.deliver({alert});
     team.wait(65s);
     const std::string commands = "/incidents/" + team.only().name + "/commands";
-    team.write("POST", commands, {{"text", "resolve"}});
+    team.write("POST", commands, {{"text", "resolve"}, {"confirm", true}});
     team.deliver({alert}, 1);
     team.wait(5s);
     team.write("POST", commands, {{"text", command}});

@@ -27,7 +27,7 @@ TEST(Escalation, EndsOnEveryPeerWhenAcknowledgedOrResolved) {
     Pager team;
     const std::string incident = team.fire();
     team.wait(1s);
-    team.write("POST", incident + "/commands", {{"text", command}}, {.peer = 2});
+    team.write("POST", incident + "/commands", {{"text", command}, {"confirm", true}}, {.peer = 2});
     team.wait(10s);
     team.wait(3min);
     EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));

@@ -73,7 +73,7 @@ TEST(AlertRecords, AnUnlistedAlertThatTheResolverDidNotHaveGoesOn) {
   team.split_off(2);
   alerts.push_back(team.alert("late"));
   team.deliver(alerts, 2);
-  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}});
+  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}, {"confirm", true}});
   team.rejoin();
   const json firing = team.read("/alerts")["alerts"];
   ASSERT_THAT(firing, SizeIs(1));

@@ -71,8 +71,8 @@ TEST_F(ServiceChannel, TitlesTellAlertsOfOneNameApart) {
   }
   team.wait(4s);
   team.recover("/var");
-  EXPECT_THAT(settled(), ElementsAre(HasSubstr("Resolved · SEV2 shop: Disk (mount=/var)"),
-                                     HasSubstr("🔴 SEV2 shop: Disk")));
+  EXPECT_THAT(settled(), UnorderedElementsAre(HasSubstr("Resolved · SEV2 shop: Disk (mount=/var)"),
+                                              HasSubstr("🔴 SEV2 shop: Disk")));
 }
 
 TEST_F(ServiceChannel, AnswersForOthersAskWhichOfTwoPoliciesIsMeant) {

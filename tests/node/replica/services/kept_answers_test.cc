@@ -78,7 +78,7 @@ TEST(KeptAnswers, ResolvingASummaryClosesOnlyWhatHasPagedThatPerson) {
 TEST(KeptAnswers, ResolvingASummaryLeavesAnAlertWhoseSecondPolicyIsUnanswered) {
   Shop team(R"({"alerts": {"storm": {"max_incidents": 1}, "rules": [{"page": "managers"}]}})");
   team.trigger("First", "critical");
-  team.say("First", "ack");
+  team.say("First", "ack for checkout");
   const std::string summary = team.trigger("Disk", "critical").at("incident");
   team.ir("ack", "U3");
   static_cast<void>(team.news());
