@@ -28,8 +28,8 @@ function dismiss(id) {
  * one of that topic, because on a phone several would cover the buttons.
  * @param {string} text
  * @param {{failed?: boolean, stays?: boolean, action?: ToastAction, choices?: ToastAction[],
- *   topic?: string, isMarkup?: boolean}} [options] `choices` stand below the text. `isMarkup` is for
- *   a reply that has Slack's formatting marks.
+ *   topic?: string, isMarkup?: boolean}} [options] `choices` stand below the text. `isMarkup`
+ *   is for a reply that has Slack's formatting marks.
  */
 export function toast(text, { failed = false, stays = failed, choices = [], ...rest } = {}) {
   const id = ++lastId;

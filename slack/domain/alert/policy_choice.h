@@ -1,5 +1,5 @@
-// Decides for which of an alert's policies an answer to the alert itself counts. The rules are those
-// of slack/domain/incident/change/page_choice.h.
+// Decides for which of an alert's policies an answer to the alert itself counts. The rules are
+// those of slack/domain/incident/change/page_choice.h.
 #pragma once
 
 #include <set>

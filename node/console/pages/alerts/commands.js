@@ -42,7 +42,7 @@ export const choicesOf = (buttons, run, reload) =>
 
 /**
  * Shows a command's reply or its failure. Returns the response, or null.
- * @param {string} subject With the text, it identifies the command, which is not sent twice at once.
+ * @param {string} subject The same text is not sent to one subject twice at once.
  * @param {string} text
  * @param {(text: string) => Promise<any>} send
  * @param {() => Promise<unknown>} reload

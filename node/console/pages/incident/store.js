@@ -113,7 +113,7 @@ export class IncidentStore {
     const agrees = await ask({
       title: count === 1 ? "1 alert is still firing" : `${count} alerts are still firing`,
       text: storm
-        ? "Resolving a storm closes the alerts that are answered or have paged you. The others go on."
+        ? "Resolving a storm closes only the alerts that are answered or have paged you."
         : "Resolving the incident stops the paging, until the monitor reports an alert again.",
       yes: "Resolve anyway",
     });

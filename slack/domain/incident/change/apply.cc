@@ -47,6 +47,16 @@ crdt::Result<std::string> complete_person(FeatureContext& context, const std::st
   return setup.people().find_by_name(typed, NameMatch::kBeginning);
 }
 
+std::string present_page_target(FeatureContext& context, const std::string& name) {
+  oncall::OnCallSetup setup(context);
+  return oncall::present_target(setup.reader(), name);
+}
+
+std::string name_or_id_of_person(FeatureContext& context, const std::string& user) {
+  const std::string name = users::NameCache(context)(user);
+  return name.empty() ? user : name;
+}
+
 std::set<std::string> people_in(FeatureContext& context, const Party& party) {
   oncall::OnCallSetup setup(context);
   std::set<std::string> people;
@@ -118,14 +128,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
   situation.has_left = [&context](const std::string& user) {
     return PersonId(user).is_person() && oncall::OnCallSetup(context).is_deactivated(user);
   };
-  situation.present_target = [&context](const std::string& name) {
-    oncall::OnCallSetup setup(context);
-    return oncall::present_target(setup.reader(), name);
-  };
-  situation.name_of = [&context](const std::string& user) {
-    const std::string name = users::NameCache(context)(user);
-    return name.empty() ? user : name;
-  };
+  situation.present_target = std::bind_front(present_page_target, std::ref(context));
+  situation.name_of = std::bind_front(name_or_id_of_person, std::ref(context));
   situation.entries = EntryNames(context);
   situation.zones = std::bind_front(&FeatureContext::utc_offset, &context);
   if (cluster.peers == 1) return situation;
