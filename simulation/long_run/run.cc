@@ -11,6 +11,7 @@
 #include "simulation/long_run/actors/operator.h"
 #include "simulation/long_run/actors/shifts.h"
 #include "simulation/long_run/check/api_checker.h"
+#include "simulation/long_run/check/command_checker.h"
 #include "simulation/long_run/check/duty_checker.h"
 #include "simulation/long_run/check/history_checker.h"
 #include "simulation/long_run/check/preview_checker.h"
@@ -105,9 +106,7 @@ class LongRun {
       case Verb::kReplaceToken:
         return monitors_.replace_token(event);
       case Verb::kSay:
-        ++outcome_.commands;
-        lists_at_ = std::min(lists_at_, peer_.now() + kLookEvery);
-        return answers_.say(event);
+        return say(event);
       case Verb::kOverride:
       case Verb::kSwap:
         return change_shift(event, console_, ledger_, peer_.now());
@@ -133,6 +132,15 @@ class LongRun {
       default:
         return operator_.act(event);
     }
+  }
+
+  std::string say(const Event& event) {
+    ++outcome_.commands;
+    lists_at_ = std::min(lists_at_, peer_.now() + kLookEvery);
+    commands_.begin(event);
+    std::string text = answers_.say(event);
+    if (!text.empty()) commands_.end();
+    return text;
   }
 
   std::string change_setup(const Event& event) {
@@ -187,6 +195,7 @@ class LongRun {
   void take_messages() {
     for (const Message& message : providers_.take_messages()) {
       ledger_.advance(message.at);
+      ledger_.note_attempt(message);
       self_.note(message);
       reach_.note_use(message);
       const std::vector<std::string> named = ledger_.problems_in(message.text);
@@ -205,6 +214,7 @@ class LongRun {
       }
       rings_.check(message, named);
       duties_.check(message, named);
+      commands_.check(message, named);
       for (const std::string& problem : ledger_.note_message(message, recipient, named)) {
         silence_.note(problem, message);
         reach_.note(problem, message);
@@ -249,6 +259,7 @@ class LongRun {
   ReachChecker reach_{ledger_, providers_, rota_, verdict_};
   RingChecker rings_{ledger_, rota_, verdict_};
   DutyChecker duties_{ledger_, peer_, rota_, verdict_};
+  CommandChecker commands_{ledger_, peer_, rota_, verdict_};
   HistoryChecker history_{ledger_, peer_, verdict_};
   SelfChecker self_{ledger_, peer_, rota_, verdict_};
   PageChecker pages_{ledger_, rota_, verdict_};

@@ -4,7 +4,6 @@
 #include <map>
 
 #include "crdt/base/duration.h"
-#include "simulation/long_run/check/excuses.h"
 #include "simulation/long_run/site/alert_list.h"
 #include "slack/base/json/json_reader.h"
 
@@ -92,7 +91,8 @@ Answers::Effect Answers::press_link(const Event& event) {
   Effect effect{says(reply.text, "<output>") ? between(reply.text, "<output>", "</output>")
                                              : between(reply.text, "<h1>", "</h1>")};
   if (!reply.is_ok()) return effect;
-  const bool is_confirmed = says(effect.reply, "Acknowledged. ") || says(effect.reply, "Snoozed");
+  const bool is_confirmed = says(effect.reply, "Acknowledged. ") || says(effect.reply, "Snoozed") ||
+                            says(effect.reply, "Paging ");
   // The link covers all alerts of its message. Its page shows those that a text has no room for.
   const std::vector<std::string> shown = ledger_.problems_in(reply.text);
   for (const auto& [problem, other] : ledger_.known.alerts) {
@@ -137,7 +137,7 @@ Answers::Effect Answers::command_alert(const Event& event) {
   }
   const Reply reply =
       console_.post(event.who, "/alerts/" + listed->id + "/commands", {{"text", text}});
-  Effect effect{reply_in(reply), {}, !says(reply.text, "answered for another policy")};
+  Effect effect{reply_in(reply)};
   if (!slack::true_at(reply.body(), "changed")) return effect;
   for (const std::string& problem : ledger_.problems_in(listed->title))
     effect.targets.push_back({problem, ledger_.known.alerts.at(problem).version, true});
@@ -148,65 +148,64 @@ Answers::Effect Answers::command_incident(const Event& event) {
   const std::vector<ListedAlert> alerts = list_alerts(peer_);
   const ListedAlert* listed = find_alert(alerts, ledger_.story.subject_of(event.what));
   std::string incident = listed == nullptr ? "" : listed->incident;
-  for (const GivenAnswer& answer : ledger_.known.alerts.at(event.what).answers) {
-    if (event.with == "reopen" && !answer.incident.empty()) incident = answer.incident;
+  for (const Hold& hold : ledger_.known.alerts.at(event.what).holds) {
+    if (event.with == "reopen" && !hold.incident.empty()) incident = hold.incident;
   }
   if (incident.empty()) return {};
-  const std::string path = "/incidents/" + incident;
-  const bool is_storm =
-      string_at(peer_.call("GET", "/api/v1" + path).body(), "title").starts_with("Alert storm");
-  const Reply reply = console_.post(event.who, path + "/commands", {{"text", event.with}});
-  const bool resolves = event.with == "resolve";
-  Effect effect{reply_in(reply), {}, resolves, incident};
+  const bool resolves = verb_of(event) == "resolve";
+  nlohmann::json body{{"text", event.with}};
+  if (event.with == kConfirmedResolution) body = {{"text", "resolve"}, {"confirm", true}};
+  const Reply reply = console_.post(event.who, "/incidents/" + incident + "/commands", body);
+  Effect effect{reply_in(reply), {}, incident};
   if (!slack::true_at(reply.body(), "changed")) return effect;
   effect.targets = covered_by(between(reply.text, "This covers ", "\\n"), event.who);
+  // CommandChecker judges which of the incident's alerts the command may silence.
+  const std::vector<ListedAlert> after = list_alerts(peer_);
   for (const ListedAlert& member : alerts) {
-    if (member.incident != incident) continue;
+    if (member.incident != incident ||
+        (resolves && std::ranges::contains(after, member.id, &ListedAlert::id)))
+      continue;
     for (const std::string& problem : ledger_.problems_in(member.title)) {
-      const AlertFacts& alert = ledger_.known.alerts.at(problem);
-      // A storm's summary holds the alerts of other people, who must still be paged.
-      const auto told = alert.told.find(event.who);
-      const bool is_theirs =
-          told != alert.told.end() && told->second.version.firing == alert.version.firing;
-      if (!is_storm || is_theirs || !is_owed_a_ring(problem, alert, ledger_, peer_.now()))
-        effect.targets.push_back({problem, alert.version, resolves && !is_storm});
+      if (!std::ranges::contains(effect.targets, problem, &Target::problem))
+        effect.targets.push_back({problem, ledger_.known.alerts.at(problem).version, resolves});
     }
   }
   return effect;
 }
 
 void Answers::record(const Event& event, const Effect& effect) {
+  static const std::map<std::string, Hold::Kind> kHolds{{"ack", Hold::Kind::kAcknowledgement},
+                                                        {"snooze", Hold::Kind::kSnooze},
+                                                        {"cancel", Hold::Kind::kCancellation},
+                                                        {"resolve", Hold::Kind::kClosure}};
   const Time now = peer_.now();
   const std::string verb = verb_of(event);
-  GivenAnswer answer{.who = event.who,
-                     .at = now,
-                     .length = ledger_.intent.mute_after_resolve,
-                     .is_for_all_policies = effect.is_for_all_policies,
-                     .was_promised = says(effect.reply, "Nobody else will be paged")};
-  if (verb == "snooze" || verb == "cancel") answer.kind = GivenAnswer::Kind::kSnooze;
+  Hold hold{.who = event.who,
+            .at = now,
+            .length = verb == "ack" ? Duration() : ledger_.intent.mute_after_resolve,
+            .was_promised = says(effect.reply, "Nobody else will be paged")};
   if (verb == "snooze")
-    answer.length = crdt::parse_duration(event.with.substr(verb.size())).value_or(0ms);
-  if (verb == "resolve") answer.kind = GivenAnswer::Kind::kClosure;
-  if (verb == "resolve") answer.incident = effect.incident;
+    hold.length = crdt::parse_duration(event.with.substr(event.with.rfind(' '))).value_or(0ms);
+  if (verb == "resolve") hold.incident = effect.incident;
   for (const Target& target : effect.targets) {
     AlertFacts& alert = ledger_.known.alerts.at(target.problem);
-    for (GivenAnswer& earlier : alert.answers) earlier.worked_at = now;
-    answer.version = target.version;
-    answer.is_sure =
+    for (Hold& earlier : alert.holds) earlier.worked_at = now;
+    hold.version = target.version;
+    hold.is_sure =
         target.is_sure && alert.is_firing && target.version.firing == alert.version.firing;
-    if (verb == "ack" || answer.kind != GivenAnswer::Kind::kAcknowledgement) {
-      ledger_.add_answer(target.problem, answer);
+    if (kHolds.contains(verb)) {
+      hold.kind = kHolds.at(verb);
+      ledger_.add_hold(target.problem, hold);
     } else if (verb == "unack" || verb == "escalate" || verb == "reassign") {
-      if (answer.is_sure && answer.is_for_all_policies) alert.answers.clear();
-      ledger_.unsettle(target.problem, now);
+      ledger_.end_hold(target.problem, hold.is_sure, verb != "unack", now);
     }
   }
   if (verb != "reopen" || effect.incident.empty()) return;
   for (auto& [problem, alert] : ledger_.known.alerts) {
-    const auto is_undone = [&](const GivenAnswer& one) { return one.incident == effect.incident; };
-    if (!says(effect.reply, "eopened") || std::erase_if(alert.answers, is_undone) == 0) continue;
+    const auto is_undone = [&](const Hold& one) { return one.incident == effect.incident; };
+    if (!says(effect.reply, "eopened") || std::erase_if(alert.holds, is_undone) == 0) continue;
     alert.touched_at = now;
-    for (GivenAnswer& earlier : alert.answers) earlier.worked_at = now;
+    for (Hold& earlier : alert.holds) earlier.worked_at = now;
   }
 }
 

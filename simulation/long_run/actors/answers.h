@@ -29,7 +29,6 @@ class Answers {
   struct Effect {
     std::string reply{};  // Empty if the command could not be given.
     std::vector<Target> targets{};
-    bool is_for_all_policies = false;
     std::string incident{};
   };
 

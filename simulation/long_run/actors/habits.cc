@@ -21,6 +21,11 @@ Duration Habits::delay(Duration low, Duration high) {
 
 std::string Habits::someone() { return random_.pick(entry_names(ledger_.intent.file(), "people")); }
 
+Event Habits::resolution() {
+  if (random_.chance(1, 2)) return command("resolve", "alert");
+  return command(random_.pick(Phrases{"resolve", kConfirmedResolution}), "incident");
+}
+
 Event Habits::first_answer(const Message& message) {
   std::string usual = message.link.empty() ? "own" : "link";
   if (message.provider == "sms") usual = "text";
@@ -35,12 +40,12 @@ Event Habits::first_answer(const Message& message) {
   if (kind < 18)
     return command(random_.pick(Phrases{"reassign @", "escalate to @"}) + other, typed);
   if (kind < 19) return command(random_.pick(Phrases{"declare", "attach", "cancel"}), "alert");
-  return command("resolve", random_.pick(Phrases{"alert", "incident"}));
+  return resolution();
 }
 
 Event Habits::later_command() {
   const std::uint64_t kind = random_.below(10);
-  if (kind < 3) return command("resolve", random_.pick(Phrases{"alert", "incident"}));
+  if (kind < 3) return resolution();
   if (kind < 5) return command(random_.pick(Phrases{"declare", "attach"}), "alert");
   if (kind < 7) return command(random_.pick(Phrases{"add check the logs", "reopen"}), "incident");
   const std::string via = random_.pick(Phrases{"alert", "own", "incident"});
@@ -61,7 +66,7 @@ std::vector<Event> Habits::react(const Message& message, const std::string& prob
   if (!is_late) unheeded_until = at;
   std::vector<Event> events{first_answer(message)};
   while (events.size() < 4 && random_.chance(1, 3)) events.push_back(later_command());
-  if (events.back().with == "resolve" && random_.chance(1, 4))
+  if (events.back().with.starts_with("resolve") && random_.chance(1, 4))
     events.push_back(command("reopen", "incident"));
   for (Event& event : events) {
     event.at = std::exchange(at, at + delay(10s, 40min));

@@ -25,6 +25,7 @@ class Habits {
  private:
   [[nodiscard]] Duration delay(Duration low, Duration high);
   [[nodiscard]] std::string someone();
+  [[nodiscard]] Event resolution();
   [[nodiscard]] Event first_answer(const Message& message);
   [[nodiscard]] Event later_command();
 

@@ -62,11 +62,6 @@ void Monitors::grant_tokens() {
   }
 }
 
-bool Monitors::has_new_name(const std::string& sender) const {
-  const std::string& name = tokens_.at(sender).name;
-  return name.substr(0, name.rfind(".v")) != sender;
-}
-
 // The guide says to grant NAME.v2. Someone who has not read it tries the old name, and then follows
 // the advice of the error.
 std::string Monitors::replace_token(const Event& event) {
@@ -79,11 +74,6 @@ std::string Monitors::replace_token(const Event& event) {
   if (const std::size_t at = advice.find("such as "); event.via == "advice" && at != advice.npos)
     name = advice.substr(at + 8, advice.find_first_of(" ,;", at + 8) - at - 8);
   CHECK(grant(event.what, name).is_ok());
-  for (const auto& [problem, entry] : story_.problems) {
-    AlertFacts& alert = ledger_.known.alerts.at(problem);
-    if (entry.sender == event.what && alert.is_firing && !name.starts_with(stem + ".v"))
-      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
-  }
   return "The operator replaces the token " + old + " with " + name +
          (event.via == "advice" ? ", as Muster's error suggests." : ".");
 }

@@ -20,8 +20,6 @@ class Monitors {
   std::string replace_token(const Event& event);
   // Grants each sender's present token, unless Muster has it.
   void grant_tokens();
-  // Whether Muster no longer knows the sender by its first name.
-  [[nodiscard]] bool has_new_name(const std::string& sender) const;
 
   [[nodiscard]] Time next_due() const;
   void send_due();

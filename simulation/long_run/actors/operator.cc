@@ -109,11 +109,6 @@ std::string Operator::restore() {
   peer_.start();
   Knowledge known = backup_->known;
   for (auto& [problem, alert] : known.alerts) {
-    const AlertFacts& later = ledger_.known.alerts.at(problem);
-    const std::string& sender = ledger_.story.problems.at(problem).sender;
-    alert.first_suspect = later.first_suspect;
-    if (alert.is_firing && monitors_.has_new_name(sender))
-      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
     alert.told.clear();
     alert.touched_at = peer_.now();
   }

@@ -18,7 +18,7 @@ std::string change_shift(const Event& event, Console& console, Ledger& ledger, T
     reply = console.post(event.with, path + "/swaps/" + id + "/accept", nlohmann::json::object());
   }
   if (!reply.is_ok()) return "";
-  ledger.changed_at = now;
+  ledger.changed_at = ledger.known.took_shift_at[is_swap ? event.with : event.who] = now;
   std::erase_if(ledger.known.covers, [&](const Cover& one) { return one.schedule == event.what; });
   if (!is_swap) ledger.known.covers.push_back({event.what, event.who, end});
   return (is_swap ? event.with + " accepts a swap with " + event.who + " in "
@@ -36,6 +36,7 @@ std::string go_away(const Event& event, Console& console, Ledger& ledger, Time n
   const std::string id = slack::string_at(body, "id");
   ledger.changed_at = now;
   ledger.known.absences[event.who].push_back({start, end, id});
+  std::erase_if(ledger.known.covers, [&](const Cover& one) { return one.person == event.who; });
   std::string text = event.who + " goes away for " + crdt::duration_text(event.length) + '.';
   std::set<std::string> schedules;
   for (const nlohmann::json& duty : slack::child(body, "duties")) {
@@ -43,6 +44,7 @@ std::string go_away(const Event& event, Console& console, Ledger& ledger, Time n
     if (event.with.empty() || name.empty() || !schedules.insert(name).second) continue;
     const std::string path = crdt::concat("/schedules/", name, "/swaps/", id, "/accept");
     if (!console.post(event.with, path, nlohmann::json::object()).is_ok()) continue;
+    ledger.known.took_shift_at[event.with] = now;
     std::erase_if(ledger.known.covers, [&](const Cover& one) { return one.schedule == name; });
     text += crdt::concat(" ", event.with, " covers for them in ", name, ".");
   }

@@ -11,21 +11,20 @@ namespace simulation::long_run {
 namespace {
 
 // Whether the person has given such an answer, with the end that the API states.
-bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const std::string& by) {
+bool is_by_answer(const ListedAlert& listed, const AlertFacts& alert, const Ledger& ledger) {
+  const std::string by = ledger.staff.name_with_id(listed.by);
   const bool is_acknowledged = listed.reason == "acknowledged";
-  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& answer) {
-    if (answer.who != by || is_acknowledged != (answer.kind == GivenAnswer::Kind::kAcknowledgement))
-      return false;
-    return is_acknowledged ||
-           (listed.until && std::chrono::abs(*listed.until - answer.at - answer.length) < 2s);
+  return std::ranges::any_of(alert.holds, [&](const Hold& hold) {
+    if (hold.who != by || is_acknowledged != hold.acknowledges()) return false;
+    // The holder's departure can end it sooner.
+    return is_acknowledged || (listed.until && *listed.until < hold.at + hold.length + 2s &&
+                               *listed.until > ledger.earliest_end_of(hold) - 2s);
   });
 }
 
 bool may_have_lapsed(const AlertFacts& alert, const Ledger& ledger, Time now) {
-  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& one) {
-    return one.kind == GivenAnswer::Kind::kAcknowledgement &&
-           now >=
-               std::min(one.at + ledger.extremes.ack_timeout_min, ledger.staff.leaves_at(one.who));
+  return std::ranges::any_of(alert.holds, [&](const Hold& one) {
+    return one.acknowledges() && now >= ledger.earliest_end_of(one);
   });
 }
 
@@ -42,7 +41,7 @@ bool has_cause(const ListedAlert& listed, const std::string& problem, const Ledg
   const std::string& reason = listed.reason;
   const std::string by = ledger.staff.name_with_id(listed.by);
   if (reason == "acknowledged" || reason == "snoozed" || reason == "closed")
-    return is_by_answer(listed, alert, by);
+    return is_by_answer(listed, alert, ledger);
   if (reason == "stale") return may_be_stale(alert, ledger.story.sender_of(problem), ledger, now);
   if (reason == "sender") return alert.was_dropped;
   if (reason == "not_urgent" || reason == "configured") return !alert.route.rings();
@@ -66,9 +65,7 @@ bool has_cause(const ListedAlert& listed, const std::string& problem, const Ledg
 }
 
 void check_reason(const ListedAlert& listed, const Ledger& ledger, Time now, Verdict& verdict) {
-  if (listed.reason.empty() &&
-      (listed.attention == "escalating" || listed.attention == "unattended"))
-    return;
+  if (listed.reason.empty() && listed.is_unanswered()) return;
   const std::vector<std::string> problems = ledger.problems_in(listed.title);
   const auto explains = [&](const std::string& problem) {
     return !listed.by.empty() && has_cause(listed, problem, ledger, now);

@@ -1,4 +1,5 @@
-// The promises that a long run checks, and the record of those that were broken.
+// The promises that a long run checks, and the record of those that were broken. The numbers are
+// those of the rules in docs/reference/alert-life.md.
 #pragma once
 
 #include <optional>
@@ -11,39 +12,46 @@
 namespace simulation::long_run {
 
 enum class Promise {
-  // No silence without a reason, an owner and an end.
+  // 1. One chain.
   kUrgentAlertHasARoute,
-  kAcknowledgementEnds,
-  kMuteEnds,
-  kNothingEndsUnheard,
-  kAlertKeepsItsIdentity,
   kEscalationGoesOn,
   kEscalationReachesEveryone,
-  kRefusalMovesOn,
+  kRingGoesToTheResponsible,
+  kStepRingsOnce,
+  kQuietAlertDoesNotRing,
+  // 2 and 3. Who is on call.
+  kAbsentAreSpared,
+  kDutyWasListed,
+  kChangeOfDutyIsTold,
+  kStepRingsAPlace,
+  // 4 to 7. Holds and returns.
+  kAnswerHolds,
+  kAcknowledgementEnds,
+  kMuteEnds,
+  kChainBeginsAgain,
+  kEndedAlertIsSilent,
+  kNewFiringWaits,
+  // 8 to 10. Commands.
+  kCommandIsForOwnPages,
+  kReplyIsTrue,
+  kAnswerForOthersIsChosen,
   kPersonsPageEscalates,
+  // Senders, settings and failed contacts.
+  kNothingEndsUnheard,
+  kAlertKeepsItsIdentity,
+  kStaleAlertIsSilent,
+  kEditWaitsForReport,
+  kHeldAlertDoesNotRing,
+  kRefusalMovesOn,
+  // What Muster says.
+  kReasonIsTrue,
   kUnattendedIsLoud,
+  kQuietAlertRaisesNoAlarm,
   kRenameLosesNothing,
   kPreviewIsTrue,
-  kReasonIsTrue,
-  // No needless ring.
-  kEndedAlertIsSilent,
-  kStaleAlertIsSilent,
-  kQuietAlertDoesNotRing,
-  kEditWaitsForReport,
-  kQuietAlertRaisesNoAlarm,
-  kHeldAlertDoesNotRing,
-  kAnswerHolds,
-  kReplyIsTrue,
-  kAnswerOutlastsFlap,
-  kStepRingsOnce,
-  kRingGoesToTheResponsible,
-  kAbsentAreSpared,
-  // Every page can say why it came.
   kHistoryIsTrue,
   kInsightsAreTrue,
   kSelfAlertHasACause,
-  kDutyWasListed,
-  kChangeOfDutyIsTold,
 };
 
 struct PromiseInfo {

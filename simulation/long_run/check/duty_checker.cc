@@ -74,6 +74,7 @@ void DutyChecker::look(const std::vector<Message>& notices) {
       if (!responder.id.empty()) read_list(name, responder.id);
     }
   }
+  if (peer_.is_running() && now <= rota_.changed_at() + 1min) check_schedules();
   for (const Message& notice : notices) {
     const std::string name = ledger_.staff.owner_of(notice.contact());
     untold_.erase(name);
@@ -109,53 +110,68 @@ bool DutyChecker::had_duty(const std::string& name, const std::set<std::string>&
          });
 }
 
-// Whether some policy that names the person has nobody else, not even in the fallback, or has
-// someone whose cap may have been reached.
+// Whether a schedule shows the person, or one of the chains has nobody else who is sure to be
+// reached.
 bool DutyChecker::is_needed(const std::string& name, const std::set<std::string>& policies) const {
-  const Time now = peer_.now();
   const auto has_other = [&](const std::string& policy) {
-    return std::ranges::any_of(rota_.named_by(policy, now, now), [&](const std::string& other) {
-      return !other.starts_with("room/") && !rota_.is_away(other, now) &&
-             surely_gets_pages(ledger_.staff.responders.at(other));
+    return std::ranges::any_of(rota_.present_in(policy), [&](const std::string& other) {
+      return surely_gets_pages(ledger_.staff.responders.at(other));
     });
   };
-  if (has_other(ledger_.intent.fallback)) return false;
-  return std::ranges::any_of(policies, [&](const std::string& policy) {
-    return rota_.named_by(policy, now, now).contains(name) &&
-           (!has_other(policy) || rota_.has_someone_present(ledger_.intent.fallback));
-  });
+  const auto shows = [&](const std::string& policy) {
+    return rota_.present_in(policy).contains(name);
+  };
+  const std::string& fallback = ledger_.intent.fallback;
+  return shows(fallback) || std::ranges::any_of(policies, shows) ||
+         (!has_other(fallback) && (policies.empty() || !std::ranges::all_of(policies, has_other)));
+}
+
+void DutyChecker::check_schedules() {
+  const Time now = peer_.now();
+  for (const std::string& schedule : ledger_.staff.schedules) {
+    for (const std::string& place : {schedule, schedule + kNextOf}) {
+      for (const std::string& name : rota_.on_call(place, now, now)) {
+        if (!rota_.is_spared(name)) continue;
+        verdict_.add({Promise::kAbsentAreSpared, now, "",
+                      crdt::concat(place, " shows ", name, ", who is away.")});
+      }
+    }
+  }
 }
 
 void DutyChecker::check(const Message& message, const std::vector<std::string>& problems) {
-  if (message.result != Message::Result::kDelivered) {
-    failed_at_ = message.at;
-    return;
-  }
+  if (message.result != Message::Result::kDelivered) return;
   const std::string name = ledger_.staff.owner_of(message.contact());
   if (message.volume != Message::Volume::kRing || problems.empty() || counts_others(message.text) ||
       !lists_.contains(name))
     return;
   // A step that began this long ago can still send.
-  const Time from =
-      message.at - 2 * ledger_.extremes.policy_max - ledger_.extremes.after_max - kResumePauseMax;
-  std::set<std::string> policies{ledger_.intent.fallback};
+  const Time from = message.at - ledger_.extremes.after_max - kMessageDelayMax;
+  std::set<std::string> policies;
+  bool has_held = false;
   for (const std::string& problem : problems) {
     const AlertFacts& alert = ledger_.known.alerts.at(problem);
-    if (alert.is_steered || !alert.is_firing || ledger_.impaired_until >= from) return;
+    if (!alert.follows_route() || !alert.is_firing || ledger_.impaired_until >= from) return;
     policies.insert(alert.policies.begin(), alert.policies.end());
-    policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+    has_held |= alert.holders.contains(name);
   }
-  const std::string rung = crdt::concat(name, " is rung by ", message.provider, " for ",
-                                        problems.front(), ", although ");
+  const auto complain = [&](Promise promise, const char* although) {
+    verdict_.add({promise, message.at, problems.front(),
+                  crdt::concat(name, " is rung by ", message.provider, " for ", problems.front(),
+                               ", although ", although)});
+  };
+  if (rota_.is_away(name, message.at) || rota_.is_away(name, from)) {
+    if (rota_.changed_at() < from && ledger_.failed_at < from - ledger_.extremes.policy_max &&
+        !is_needed(name, policies))
+      complain(Promise::kAbsentAreSpared, "they are away, and someone else is not.");
+    return;
+  }
+  policies.insert(ledger_.intent.fallback);
   // After an edit, the policies may no longer show which duty it was.
-  if (!had_duty(name, ledger_.changed_at < from ? policies : std::set<std::string>(), from,
-                message.at))
-    verdict_.add({Promise::kDutyWasListed, message.at, problems.front(),
-                  rung + "their list had no such duty."});
-  if (std::max({ledger_.changed_at, rota_.changed_at(), failed_at_}) < from &&
-      rota_.is_away(name, message.at) && !is_needed(name, policies))
-    verdict_.add({Promise::kAbsentAreSpared, message.at, problems.front(),
-                  rung + "they are away, and someone else is not."});
+  const Time began = from - ledger_.extremes.policy_max;
+  if (ledger_.changed_at >= began) policies.clear();
+  if (!has_held && !had_duty(name, policies, began, message.at))
+    complain(Promise::kDutyWasListed, "their list had no such duty.");
 }
 
 }  // namespace simulation::long_run

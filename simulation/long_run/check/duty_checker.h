@@ -35,6 +35,7 @@ class DutyChecker {
   using List = std::vector<Listed>;
 
   void read_list(const std::string& name, const std::string& id);
+  void check_schedules();
   [[nodiscard]] bool takes_notices(const std::string& name) const;
   [[nodiscard]] bool had_duty(const std::string& name, const std::set<std::string>& policies,
                               Time from, Time to) const;
@@ -46,7 +47,6 @@ class DutyChecker {
   const Rota& rota_;
   Verdict& verdict_;
   Time read_for_ = Time::min();         // The Ledger::changed_at.
-  Time failed_at_ = kLongAgo;           // Of any message.
   std::map<std::string, List> lists_;   // By handle. A list that is replaced ends at that time.
   std::map<std::string, Time> untold_;  // When each person's list changed.
 };

@@ -1,22 +1,13 @@
 #include "simulation/long_run/check/excuses.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace simulation::long_run {
 namespace {
 
-bool acknowledgement_covers(const GivenAnswer& answer, const AlertFacts& alert,
-                            const Ledger& ledger, Time now) {
-  const Version& seen = answer.version;
-  const bool is_flapping =
-      seen.series == alert.version.series && std::max(alert.flaps, alert.group_flaps) >= 2;
-  const bool has_fallen_back = seen.failure == alert.version.failure &&
-                               alert.version.highest < seen.highest &&
-                               alert.fell_at > alert.fired_at;
-  const bool follows_rise = seen.failure == alert.version.failure && answer.at >= alert.fired_at;
-  if (seen.firing != alert.version.firing && !is_flapping && !has_fallen_back && !follows_rise)
-    return false;
-  if (alert.route.rank < seen.highest || answer.at < alert.recurred_at) return false;
+bool acknowledgement_lasts(const Hold& hold, const AlertFacts& alert, const Ledger& ledger,
+                           Time now) {
   // The answered page can be that of any of its policies, or of the fallback.
   const auto timeout_of = [&](const std::string& name) {
     return ledger.staff.policy(name) == nullptr ? Duration()
@@ -27,11 +18,11 @@ bool acknowledgement_covers(const GivenAnswer& answer, const AlertFacts& alert,
   policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
   const bool may_time_out =
       std::ranges::any_of(policies, has_timeout) || has_timeout(ledger.intent.fallback);
-  if (may_time_out && now < answer.at + ledger.extremes.ack_timeout_max) return true;
+  if (may_time_out && now < hold.at + ledger.extremes.ack_timeout_max) return true;
   const Time end =
-      std::min(answer.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(answer.who));
+      std::min(hold.worked_at + ledger.intent.ack_timeout, ledger.staff.leaves_at(hold.who));
   // A timeout that an edit adds wakes nobody for an alert that is already stale.
-  const bool may_be_stale = !answer.had_timeout && ledger.changed_at >= end;
+  const bool may_be_stale = !hold.had_timeout && ledger.changed_at >= end;
   if (!alert.route.policies.empty() && std::ranges::all_of(policies, has_timeout) && !may_be_stale)
     return false;
   return (alert.kind == Kind::kOnce ? now : alert.reported_at) < end;
@@ -55,23 +46,21 @@ bool is_no_longer_reported(const AlertFacts& alert, const Sender& sender, Time n
           (has_stopped || alert.may_have_expired));
 }
 
-}  // namespace
-
-bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now) {
-  bool was_closed = false;  // That ends the earlier acknowledgements.
-  for (auto answer = alert.answers.rbegin(); answer != alert.answers.rend(); ++answer) {
-    if (answer->kind == GivenAnswer::Kind::kAcknowledgement) {
-      if (!was_closed && acknowledgement_covers(*answer, alert, ledger, now)) return true;
-      continue;
-    }
-    if (now < answer->at + answer->length && alert.route.rank >= answer->version.highest)
-      return true;
-    if (answer->kind != GivenAnswer::Kind::kClosure) continue;
-    if (alert.reported_at <= answer->at) return true;
-    was_closed |= answer->is_sure;
+bool is_held(const AlertFacts& alert, const Ledger& ledger, Time now) {
+  for (const Hold& hold : alert.holds | std::views::reverse) {
+    const bool lasts = hold.acknowledges() ? acknowledgement_lasts(hold, alert, ledger, now)
+                                           : now < hold.at + hold.length;
+    const bool has_left =
+        hold.kind == Hold::Kind::kSnooze && now >= ledger.staff.leaves_at(hold.who);
+    if (lasts && !has_left && alert.route.rank >= hold.version.rank) return true;
+    if (hold.kind != Hold::Kind::kClosure) continue;
+    if (alert.reported_at <= hold.at) return true;
+    if (hold.is_sure) break;  // It has ended the earlier holds.
   }
   return false;
 }
+
+}  // namespace
 
 bool is_in_window(const AlertFacts& alert, const Ledger& ledger, Time now) {
   const auto covers = [&](const Window& one) {
@@ -88,11 +77,11 @@ bool is_owed_a_ring(const std::string& problem, const AlertFacts& alert, const L
     return route.urgent_hours && next_opening(*route.urgent_hours, now) != now;
   };
   // No message shows that a round has taken the route of this hour, if that route holds it.
-  const bool is_held = is_outside_hours(alert.route) ||
-                       (alert.last_tried_at >= alert.fired_at && is_outside_hours(alert.route_now));
-  return !is_answered(alert, ledger, now) &&
+  const bool waits = is_outside_hours(alert.route) ||
+                     (alert.last_tried_at >= alert.fired_at && is_outside_hours(alert.route_now));
+  return !is_held(alert, ledger, now) &&
          !is_no_longer_reported(alert, ledger.story.sender_of(problem), now) &&
-         !is_delayed(alert, ledger.staff, now) && !is_in_window(alert, ledger, now) && !is_held;
+         !is_delayed(alert, ledger.staff, now) && !is_in_window(alert, ledger, now) && !waits;
 }
 
 }  // namespace simulation::long_run

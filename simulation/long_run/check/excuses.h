@@ -9,8 +9,6 @@ namespace simulation::long_run {
 // For a peer's timers and retries, and for the minute between two looks of the checker.
 inline constexpr std::chrono::minutes kTolerance{3};
 
-[[nodiscard]] bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now);
-
 [[nodiscard]] bool is_in_window(const AlertFacts& alert, const Ledger& ledger, Time now);
 
 // Whether Muster must ring someone for the problem, or say that it is unattended.

@@ -135,7 +135,8 @@ Intent::Intent(json file, Names present_names)
     windows.push_back(std::move(window));
   }
   const json& safeguards = child(file_, "safeguards");
-  fallback = string_at(safeguards, "fallback");
+  fallback = safeguards.contains("fallback") ? string_at(safeguards, "fallback") : kOperators;
+  if (fallback == "never") fallback.clear();
   if (string_at(safeguards, "repeat_after") != "never")
     repeat_after = duration_at(safeguards, "repeat_after", 1h);
   ack_timeout = string_at(safeguards, "ack_timeout") == "never"
@@ -181,8 +182,9 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
   }
   if (child(rule, "notify") == false) route.silenced_by = "notify: false";
   const bool pages_at_all = !child(file_, "policies").empty() || !child(file_, "services").empty();
+  const bool names_fallback = !fallback.empty() && fallback != kOperators;
   if (slack::true_at(rule, "ignore") ||
-      (!pages_at_all && route.policies.empty() && fallback.empty()))
+      (!pages_at_all && route.policies.empty() && !names_fallback))
     route.silenced_by = "ignore";
   const bool lacks_priority = slack::label_value(labels, "integration") == "opsgenie" &&
                               slack::label_value(labels, "severity").empty();
@@ -196,7 +198,7 @@ Route Intent::route(const slack::Labels& labels, const std::string& bound_servic
   other.rank = route.rank;
   other.is_urgent =
       child(child(child(file_, "services"), other.service), "urgent") != json::array();
-  return other.is_urgent || fallback.empty() ? other : route;
+  return other.is_urgent || !names_fallback ? other : route;
 }
 
 }  // namespace simulation::long_run

@@ -65,7 +65,7 @@ class Intent {
                             Time began) const;
 
   std::vector<Window> windows;
-  std::string fallback;
+  std::string fallback;  // Empty for `never`.
   std::optional<Duration> repeat_after;
   Duration mute_after_resolve{0};
   Duration ack_timeout{0};  // "never" outlasts any run.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
@@ -11,9 +12,9 @@
 namespace simulation::long_run {
 namespace {
 
-constexpr std::size_t kAnswersKept = 20;
-constexpr std::chrono::hours kEventRecursAfter{6};
-constexpr std::chrono::minutes kMessageDelayMax{20};  // By a cap on texts and calls.
+constexpr std::size_t kHoldsKept = 20;
+constexpr std::chrono::hours kEventRecursAfter{3};
+constexpr std::chrono::days kFailsAnewAfter{2};
 
 const nlohmann::json& heartbeat_in(const nlohmann::json& file, const std::string& name) {
   return slack::child(slack::child(file, "heartbeats"), name);
@@ -37,9 +38,39 @@ Time expected_at(const nlohmann::json& heartbeat, Time beat) {
 }
 
 bool is_closed_since_report(const AlertFacts& alert) {
-  return std::ranges::any_of(alert.answers, [&](const GivenAnswer& one) {
-    return one.kind == GivenAnswer::Kind::kClosure && one.at >= alert.reported_at;
+  return std::ranges::any_of(alert.holds, [&](const Hold& one) {
+    return one.kind == Hold::Kind::kClosure && one.at >= alert.reported_at;
   });
+}
+
+void end_acknowledgements(AlertFacts& alert) {
+  std::erase_if(alert.holds, std::mem_fn(&Hold::acknowledges));
+}
+
+// For an event that may or may not have ended the holds.
+void doubt_holds(AlertFacts& alert, Time at) {
+  for (Hold& hold : alert.holds) hold.is_sure = false;
+  alert.former_holder.clear();
+  alert.touched_at = at;
+}
+
+// For a firing, a return and a rise.
+void begin_firing(AlertFacts& alert, Time at) {
+  end_acknowledgements(alert);
+  ++alert.version.firing;
+  alert.first_told_at.reset();
+  alert.hearers = {};
+  alert.repeats = 0;
+  alert.fired_at = alert.routed_at = alert.first_step_since = at;
+}
+
+void begin_series(AlertFacts& alert) {
+  ++alert.version.series;
+  std::erase_if(alert.holds, std::mem_fn(&Hold::is_about_firing));
+  alert.policies.clear();
+  alert.possible_policies.clear();
+  alert.holders.clear();
+  alert.is_steered = alert.was_ever_urgent = false;
 }
 
 }  // namespace
@@ -47,17 +78,8 @@ bool is_closed_since_report(const AlertFacts& alert) {
 bool Hearers::has_heard() const { return has_any || !std::ranges::includes(failed, in_slack); }
 
 Ledger::Ledger(const Story& told) : story(told) {
-  for (const auto& [name, problem] : story.problems) {
-    const Sender& sender = story.sender_of(name);
-    const auto shares_key = [&, &own = problem](const auto& other) {
-      return other.second.key == own.key && other.second.sender != own.sender &&
-             story.sender_of(other.first).service == sender.service;
-    };
-    AlertFacts& alert = known.alerts[name];
-    alert.kind = kind_of(sender.format);
-    if (std::ranges::any_of(story.problems, shares_key))
-      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
-  }
+  for (const auto& [name, problem] : story.problems)
+    known.alerts[name].kind = kind_of(story.sender_of(name).format);
 }
 
 // A firing alert that the rules no longer give to anyone stays with its service.
@@ -72,25 +94,22 @@ Route Ledger::route_at(const AlertFacts& alert, Time began) const {
 void Ledger::route(AlertFacts& alert, Time at) const {
   alert.route = route_at(alert, alert.routed_at);
   alert.route_now = alert.route.has_hours ? route_at(alert, at) : alert.route;
-  for (const std::string& policy : alert.route.policies) {
-    if (!alert.policies.insert(policy).second) continue;
-    for (GivenAnswer& answer : alert.answers)
-      answer.is_for_all_policies &= answer.kind == GivenAnswer::Kind::kClosure;
-  }
-  alert.version.rank = alert.route.rank;
-  alert.version.highest = std::min(alert.version.highest, alert.route.rank);
+  alert.policies.insert(alert.route.policies.begin(), alert.route.policies.end());
+  const Rank rank = alert.route.rank;
+  alert.version.rank = rank == Rank::kUnknown ? std::min(alert.version.rank, rank) : rank;
   alert.version.is_urgent = alert.route.rings();
+  alert.peak = std::min(alert.peak, rank);
   if (alert.route.rings()) alert.urgent_at = at;
 }
 
-// A gap of about that length allows both a ring and silence.
-void Ledger::note_gap(AlertFacts& alert, Time at) const {
-  const Duration gap = at - alert.reported_at;
-  if (alert.kind != Kind::kEvents || !alert.is_firing || gap < kEventRecursAfter - 1min) return;
-  if (gap > kEventRecursAfter + 1min) alert.recurred_at = at;
-  alert.touched_at = at;
-  for (GivenAnswer& answer : alert.answers)
-    answer.is_sure &= answer.kind != GivenAnswer::Kind::kAcknowledgement;
+void Ledger::note_attempt(const Message& message) {
+  used_at_[message.contact()] = message.at;
+  if (message.result != Message::Result::kDelivered) failed_at = message.at;
+}
+
+bool Ledger::may_be_capped(const Contact& contact, Time since) const {
+  const auto used = used_at_.find(contact.key());
+  return contact.has_cap() && used != used_at_.end() && since < used->second + kCapPeriod;
 }
 
 void Ledger::note_round(const std::string& problem, Time at) {
@@ -123,39 +142,73 @@ void Ledger::queue_behind_group(AlertFacts& alert, Time at) const {
   }
 }
 
-void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
-  ++alert.version.firing;
-  alert.first_told_at.reset();
-  alert.hearers = {};
-  alert.repeats = 0;
-  alert.fired_at = alert.may_fire_since = alert.routed_at = at;
-  if (!alert.is_firing || !is_rise || !alert.route.rings()) alert.urgent_since = at;
-  alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
-  if (alert.pause <= kResumePauseMax) alert.touched_at = at;
-  // A severity that falls and soon returns is a flap too.
-  if (is_rise && at <= alert.fell_at + kFlapPauseMax) ++alert.flaps;
-  if (is_rise) return;
-  ++alert.version.failure;
-  const bool is_flap = !alert.is_firing && alert.pause <= kFlapPauseMax;
-  alert.flaps = is_flap ? alert.flaps + 1 : 0;
-  alert.version.series += is_flap ? 0 : 1;
-  alert.version.highest = Rank::kFourth;
-  if (alert.pause <= kResumePauseMax) return;
-  alert.policies.clear();
-  alert.possible_policies.clear();
-  alert.is_steered = alert.was_ever_urgent = false;
+Time Ledger::earliest_end_of(const Hold& hold) const {
+  return std::min(hold.at + (hold.acknowledges() ? extremes.ack_timeout_min : hold.length),
+                  staff.leaves_at(hold.who));
 }
 
-// The sender reports the group's problems as one alert, which has one escalation.
+// Rule 5.
+void Ledger::note_rise(AlertFacts& alert, const Route& next, Time at) const {
+  const auto is_exceeded = [&](const Hold& one) {
+    return one.acknowledges() || (one.kind == Hold::Kind::kSnooze && next.rank < one.version.rank);
+  };
+  alert.former_holder.clear();
+  for (const Hold& hold : alert.holds) {
+    alert.holders.insert(hold.who);
+    if (hold.is_sure && is_exceeded(hold) && at < earliest_end_of(hold) && alert.route.rings())
+      alert.former_holder = hold.who;
+  }
+  std::erase_if(alert.holds, is_exceeded);
+  if (!alert.route.rings()) ++alert.version.failure;
+  if (next.rank < alert.peak) alert.chain_since = at;
+  begin_firing(alert, at);
+}
+
+// Rules 5 to 7: what a report that takes the route `next` means for the holds and the chain.
+void Ledger::note_change(AlertFacts& alert, const Route& next, bool is_dated_anew, Time at) const {
+  if (!alert.is_firing || is_dated_anew || at > alert.reported_at + kFailsAnewAfter) {
+    // Without a resolution, the earlier failure has ended with its last report.
+    const Time ended_at = alert.is_firing ? alert.reported_at : alert.ended_at;
+    alert.urgent_at = std::min(alert.urgent_at, ended_at);
+    if (at > ended_at + kReturnWithin) begin_series(alert);
+    ++alert.version.failure;
+    alert.version.rank = Rank::kFourth;
+    alert.former_holder.clear();
+    if (next.rank < alert.peak) alert.chain_since = at;
+    begin_firing(alert, at);
+  } else if (next.rank < alert.version.rank || (next.rings() && !alert.route.rings())) {
+    note_rise(alert, next, at);
+  } else if (next.rank < alert.route.rank || alert.may_have_expired) {
+    doubt_holds(alert, at);
+  } else if (alert.route.is_urgent && !next.is_urgent) {
+    end_acknowledgements(alert);
+  } else if (alert.kind == Kind::kEvents && at >= alert.reported_at + kEventRecursAfter) {
+    if (std::ranges::any_of(alert.holds, &Hold::acknowledges)) doubt_holds(alert, at);
+    if (at > alert.reported_at + kEventRecursAfter + 1s) end_acknowledgements(alert);
+  }
+  if (alert.fired_at != at) return;
+  if (at <= alert.urgent_at + kReturnWithin) {
+    alert.touched_at = at;
+    return;
+  }
+  // A snooze goes on while the alert is not urgent, but need not outlast a long time of that.
+  for (Hold& hold : alert.holds) hold.is_sure &= !hold.is_about_firing();
+  alert.urgent_since = alert.chain_since = at;
+  alert.peak = next.rank;
+}
+
+// The sender reports the group's problems as one alert, which has one chain.
 void Ledger::join_group(const std::string& problem, Time at) {
   AlertFacts& alert = known.alerts.at(problem);
   for (auto& [name, other] : known.alerts) {
-    if (story.subject_of(name) != story.subject_of(problem)) continue;
-    other.group_flaps = alert.flaps == 0 ? 0 : std::max(other.group_flaps, alert.flaps);
-    if (!other.is_firing) continue;
-    alert.touched_at = other.touched_at = at;
-    // The page for the new problem goes on if that recovers, and then rings for the others.
-    for (GivenAnswer& answer : other.answers) answer.is_sure &= &other == &alert;
+    if (story.subject_of(name) != story.subject_of(problem) || name == problem ||
+        (!other.is_firing && at > other.ended_at + kReturnWithin))
+      continue;
+    alert.chain_since = std::min(alert.chain_since, other.chain_since);
+    alert.is_steered |= other.is_steered;
+    alert.holders.insert(other.holders.begin(), other.holders.end());
+    doubt_holds(alert, at);
+    doubt_holds(other, at);
   }
 }
 
@@ -176,21 +229,11 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   const bool is_on_time =
       std::chrono::abs(at - alert.reported_at - story.sender_of(problem).repeat) < 5s;
   alert.repeats = is_on_time && labels == alert.labels ? alert.repeats + 1 : 0;
-  if (alert.is_firing && next.rank > alert.route.rank) alert.fell_at = at;
-  if (!alert.is_firing || is_dated_anew) {
-    begin_firing(alert, false, at);
-    if (story.sender_of(problem).format == Format::kAlertmanagerToPagerDuty)
-      join_group(problem, at);
-  } else if (next.rank <
-                 (alert.route.rank == Rank::kUnknown ? alert.version.highest : alert.route.rank) ||
-             (next.rings() && !alert.route.rings())) {
-    begin_firing(alert, true, at);
-  } else if (labels != alert.labels || alert.may_have_expired || alert.was_dropped) {
-    alert.touched_at = at;
-  }
-  note_gap(alert, at);
+  if (alert.is_firing && (labels != alert.labels || alert.was_dropped)) alert.touched_at = at;
+  note_change(alert, next, is_dated_anew, at);
+  if (alert.fired_at == at && story.sender_of(problem).format == Format::kAlertmanagerToPagerDuty)
+    join_group(problem, at);
   if (alert.may_have_expired) {
-    for (GivenAnswer& answer : alert.answers) answer.is_sure = false;
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
   // Muster may have kept it open for those whom it has just tried.
@@ -200,11 +243,10 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   const bool was_closed = is_closed_since_report(alert);
   // Its delay begins again.
   if (alert.may_have_expired || was_closed)
-    alert.fired_at = alert.routed_at = alert.urgent_since = alert.touched_at = at;
-  if (was_closed) alert.may_fire_since = at;
+    alert.fired_at = alert.routed_at = alert.touched_at = at;
   if (alert.was_dropped) alert.routed_at = at;
   // Unlike the end of an incident, closing the alert itself ends it.
-  const bool has_ended = !alert.is_firing || (was_closed && alert.answers.back().incident.empty());
+  const bool has_ended = !alert.is_firing || (was_closed && alert.holds.back().incident.empty());
   if (has_ended || !next.service.empty()) alert.last_service = next.service;
   alert.is_firing = true;
   alert.may_have_expired = alert.may_have_expired_unheard = alert.was_dropped = false;
@@ -230,7 +272,7 @@ void Ledger::report_if_missing(const std::string& problem, Time now) {
   if (entry.is_null()) return resolve(problem, now);
   if (alert.is_firing) {
     // Its delay begins again, as after any report of a closed alert.
-    if (is_closed_since_report(alert)) alert.fired_at = alert.answers.back().at;
+    if (is_closed_since_report(alert)) alert.fired_at = alert.holds.back().at;
     alert.reported_at = now;
     return;
   }
@@ -289,32 +331,37 @@ std::vector<std::string> Ledger::note_message(const Message& message, const std:
   return named;
 }
 
-void Ledger::add_answer(const std::string& problem, GivenAnswer answer) {
+// Rule 4.
+void Ledger::add_hold(const std::string& problem, Hold hold) {
   AlertFacts& alert = known.alerts.at(problem);
-
-  if (answer.is_sure && alert.covers_all_policies(answer) &&
-      answer.kind == GivenAnswer::Kind::kSnooze) {
-    std::erase_if(alert.answers, [](const GivenAnswer& one) {
-      return one.kind == GivenAnswer::Kind::kAcknowledgement;
-    });
+  const Version& seen = hold.version;
+  if (hold.acknowledges() && seen.failure != alert.version.failure) return;
+  if (hold.kind == Hold::Kind::kSnooze && seen.series != alert.version.series) return;
+  const bool decides = hold.is_sure && alert.covers_all_policies(hold) && hold.is_about_firing();
+  if (decides) {
+    std::erase_if(alert.holds, std::mem_fn(&Hold::is_about_firing));
+    alert.chain_since = alert.first_step_since = hold.at;
+    alert.is_steered = false;
   }
-  for (GivenAnswer& earlier : alert.answers) earlier.is_sure = false;
-  if (answer.kind == GivenAnswer::Kind::kClosure) {
+  doubt_holds(alert, hold.at);
+  if (decides && !hold.acknowledges()) alert.former_holder = hold.who;
+  if (hold.kind == Hold::Kind::kSnooze) alert.holders.insert(hold.who);
+  if (hold.kind == Hold::Kind::kClosure) {
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
-  if (alert.answers.size() == kAnswersKept) alert.answers.erase(alert.answers.begin());
-  alert.touched_at = answer.worked_at = answer.at;
-  answer.had_timeout = std::ranges::all_of(alert.policies, [&](const std::string& name) {
+  if (alert.holds.size() == kHoldsKept) alert.holds.erase(alert.holds.begin());
+  hold.worked_at = hold.at;
+  hold.had_timeout = std::ranges::all_of(alert.policies, [&](const std::string& name) {
     return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;
   });
-  alert.answers.push_back(std::move(answer));
+  alert.holds.push_back(std::move(hold));
 }
 
-void Ledger::unsettle(const std::string& problem, Time at) {
+void Ledger::end_hold(const std::string& problem, bool is_sure, bool steers, Time at) {
   AlertFacts& alert = known.alerts.at(problem);
-  for (GivenAnswer& answer : alert.answers) answer.is_sure = false;
-  alert.is_steered = true;
-  alert.touched_at = at;
+  if (is_sure && alert.policies.size() <= 1) alert.holds.clear();
+  doubt_holds(alert, at);
+  alert.is_steered |= steers;
 }
 
 void Ledger::rename(const std::string& from, const std::string& to) {
@@ -344,7 +391,13 @@ void Ledger::configure(const nlohmann::json& file, Time at) {
       if (entry != heartbeat_in(before, story.subject_of(problem))) alert.beat_at = at;
       alert.bound_service = slack::string_at(entry, "service");
     }
-    if (alert.is_firing) route(alert, at);
+    if (!alert.is_firing) continue;
+    const Version former = alert.version;
+    route(alert, at);
+    if (former.rank != alert.version.rank || former.is_urgent != alert.version.is_urgent) {
+      for (const Hold& hold : alert.holds) alert.holders.insert(hold.who);
+      doubt_holds(alert, at);
+    }
   }
 }
 

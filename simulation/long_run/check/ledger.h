@@ -18,37 +18,40 @@
 namespace simulation::long_run {
 
 inline constexpr Time kLongAgo = -std::chrono::days(1000);
-// Firings with shorter pauses between them form a series.
-inline constexpr std::chrono::minutes kFlapPauseMax{10};
-// After a longer pause, an alert escalates from the beginning.
-inline constexpr std::chrono::minutes kResumePauseMax{30};
+// An alert that returns within this time keeps its snooze and its chain.
+inline constexpr std::chrono::minutes kReturnWithin{12};
+inline constexpr std::chrono::minutes kMessageDelayMax{20};  // By a cap on texts and calls.
 
 // The state of an alert that a message shows, and that an answer is about.
 struct Version {
-  int firing = 0;   // Counts the failures that Muster can tell apart, and the rises in severity.
-  int failure = 0;  // The same without the rises.
-  int series = 0;
-  Rank rank = Rank::kUnknown;
-  Rank highest = Rank::kFourth;  // Since the sender's last resolution.
+  int series = 0;   // Counts the firings that do not return within kReturnWithin.
+  int failure = 0;  // Counts all firings, and each time that the alert becomes urgent.
+  int firing = 0;   // The same with the rises in severity.
+  // A report without a severity does not lower this.
+  Rank rank = Rank::kFourth;
   bool is_urgent = false;
 };
 
-struct GivenAnswer {
-  enum class Kind { kAcknowledgement, kSnooze, kClosure };
+// An answer that has not been ended by a report or by a later answer.
+struct Hold {
+  enum class Kind { kAcknowledgement, kSnooze, kCancellation, kClosure };
 
   Kind kind = Kind::kAcknowledgement;
   std::string who{};
   Time at{0};
-  Duration length{0};  // Of a snooze, and of the mute after a closure.
-  Version version{};
+  Duration length{0};  // Unless it is an acknowledgement.
+  Version version{};   // That its author saw.
   // Muster has confirmed it for this alert, and nothing can have replaced it since. Any other
-  // answer allows silence, but does not require it.
+  // hold allows silence, but does not require it.
   bool is_sure = false;
-  bool is_for_all_policies = false;
   bool was_promised = false;  // The reply said that nobody else will be paged.
   std::string incident{};     // Whose resolution it is.
   Time worked_at{0};          // When anyone last did something about the alert.
   bool had_timeout = false;   // Each of the alert's policies had one then.
+
+  [[nodiscard]] bool acknowledges() const { return kind == Kind::kAcknowledgement; }
+  // A cancellation and a closure last their time, whatever the sender reports.
+  [[nodiscard]] bool is_about_firing() const { return acknowledges() || kind == Kind::kSnooze; }
 };
 
 // The latest message about an alert to one responder.
@@ -80,50 +83,52 @@ struct AlertFacts {
   std::set<std::string> possible_policies{};
   Version version{};
 
-  Time fired_at = kLongAgo;
-  Time may_fire_since = kLongAgo;  // Like `fired_at`, if the alert has not expired in between.
+  Time fired_at = kLongAgo;  // Or rose in severity.
   Time routed_at = kLongAgo;
-  Time urgent_since = kLongAgo;        // Like `fired_at`, but a rise of an urgent alert keeps it.
-  Time behind_group_until = kLongAgo;  // It began soon after another alert of its group.
   Time reported_at = kLongAgo;
-  Time recurred_at = kLongAgo;   // The latest event that followed a long time without one.
-  bool was_muted = false;        // Its route rang nobody when it was last reported.
-  bool was_ever_urgent = false;  // At some report of this failure.
   Time ended_at = kLongAgo;
-  Time dated = kLongAgo;       // The start of the failure, by its latest report.
-  Duration pause = -kLongAgo;  // Before this firing.
-  int flaps = 0;               // How often it has fired again in this series.
-  int group_flaps = 0;         // The most of any problem that Muster sees under the same key.
-  int repeats = 0;             // How many reports in a row have come at the sender's interval.
-  Time fell_at = kLongAgo;     // In severity.
-  bool was_dropped = false;    // A complete group has left it out.
+  Time urgent_since = kLongAgo;        // Including pauses within kReturnWithin.
+  Time urgent_at = kLongAgo;           // When it last fired with a route that asks for a ring.
+  Rank peak = Rank::kFourth;           // Since `urgent_since`.
+  Time behind_group_until = kLongAgo;  // It began soon after another alert of its group.
+  Time dated = kLongAgo;               // The start of the failure, by its latest report.
+  int repeats = 0;               // How many reports in a row have come at the sender's interval.
+  bool was_muted = false;        // Its route rang nobody when it was last reported.
+  bool was_ever_urgent = false;  // At some report of this series.
+  bool was_dropped = false;      // A complete group has left it out.
   std::optional<Time> group_ended_at{};
-  Time beat_at = kLongAgo;  // Of a heartbeat: the last beat, or the last change of its entry.
+  Time beat_at = kLongAgo;        // Of a heartbeat: the last beat, or the last change of its entry.
+  bool may_have_expired = false;  // `close_after` has passed since its last report.
+  bool may_have_expired_unheard = false;  // It has, while the alert was not meant to ring.
 
-  Time urgent_at = kLongAgo;            // When its route last asked for a ring.
-  std::set<std::string> policies{};     // All that it has had since it last began anew.
+  // Unless a hold covers the alert, its whole chain must ring after the first of these times, and
+  // step 1 after the second.
+  Time chain_since = kLongAgo;
+  Time first_step_since = kLongAgo;
+  std::string former_holder{};       // Who must ring with step 1.
+  std::set<std::string> holders{};   // Who may, because of a snooze or a rise in this series.
+  std::set<std::string> policies{};  // All that it has had in this series.
+  bool is_steered = false;           // Someone has escalated it, or passed it on.
+  Time touched_at = kLongAgo;        // By a person's answer, a return or a change of severity.
+  std::vector<Hold> holds{};         // The oldest first.
+
   std::optional<Time> first_told_at{};  // Of this firing.
   Time last_told_at = kLongAgo;
   Time last_tried_at = kLongAgo;
   Hearers hearers{};
-  bool may_have_expired = false;          // `close_after` has passed since its last report.
-  bool may_have_expired_unheard = false;  // It has, while the alert was not meant to ring.
-  bool is_steered = false;                // Someone has chosen whom it pages.
-  Time touched_at = kLongAgo;             // By a person's answer, a flap or a change of severity.
-  // Set once Muster may have a second alert or page for it, or one alert for it and another
-  // problem. What follows from that counts as a breach of this promise.
-  std::optional<Promise> first_suspect{};
-
   std::map<std::string, Told> told{};  // By responder.
-  std::vector<GivenAnswer> answers{};  // The oldest first.
 
   // An edit has unmuted it since, and its sender will say whether it still fires.
   [[nodiscard]] bool awaits_report() const { return kind == Kind::kRepeats && was_muted; }
   [[nodiscard]] bool has_sure_route() const {
     return possible_policies.empty() && route_now.policies == route.policies;
   }
-  [[nodiscard]] bool covers_all_policies(const GivenAnswer& answer) const {
-    return answer.is_for_all_policies || policies.size() <= 1;
+  [[nodiscard]] bool covers_all_policies(const Hold& hold) const {
+    return hold.kind == Hold::Kind::kClosure || policies.size() <= 1;
+  }
+  // Whether nothing but its senders' reports and its one route have decided whom it rings.
+  [[nodiscard]] bool follows_route() const {
+    return !is_steered && has_sure_route() && policies == route.policies;
   }
 };
 
@@ -140,6 +145,7 @@ struct Knowledge {
   std::vector<Window> windows;               // That people have started.
   std::vector<Cover> covers;
   std::map<std::string, std::vector<Absence>> absences;  // That people have entered, by handle.
+  std::map<std::string, Time> took_shift_at;             // By handle.
   Intent::Names present_names;
 };
 
@@ -158,14 +164,16 @@ class Ledger {
 
   // --- People ---
 
+  // For every message, also one that is about no problem.
+  void note_attempt(const Message& message);
   // Routes the alert again if the message begins a round. Call it before checking the message.
   void note_round(const std::string& problem, Time at);
   // `named` are the problems_in() its text. Returns all problems that it may be about.
   std::vector<std::string> note_message(const Message& message, const std::string& recipient,
                                         std::vector<std::string> named);
-  void add_answer(const std::string& problem, GivenAnswer answer);
-  // For a command that may have ended the alert's answers, or passed it on.
-  void unsettle(const std::string& problem, Time at);
+  void add_hold(const std::string& problem, Hold hold);
+  // For `unack`, `escalate` and `reassign`. `is_sure` if the command has applied to the alert.
+  void end_hold(const std::string& problem, bool is_sure, bool steers, Time at);
 
   // --- Operators ---
 
@@ -177,6 +185,11 @@ class Ledger {
   [[nodiscard]] std::vector<std::string> problems_in(const std::string& text) const;
   [[nodiscard]] bool have_one_subject(const std::vector<std::string>& problems) const;
 
+  // Whether a cap can have held back a message to the contact since then.
+  [[nodiscard]] bool may_be_capped(const Contact& contact, Time since) const;
+  // The earliest time at which the hold can end by itself.
+  [[nodiscard]] Time earliest_end_of(const Hold& hold) const;
+
   const Story& story;
   std::set<std::string> broken;
   Knowledge known;
@@ -185,13 +198,16 @@ class Ledger {
   Extremes extremes;
   Time changed_at = kLongAgo;      // The configuration or a shift.
   Time impaired_until = kLongAgo;  // While the peer or a provider is down.
+  Time failed_at = kLongAgo;       // Of any message.
 
  private:
+  std::map<std::string, Time> used_at_;  // By the key of a contact.
+
   [[nodiscard]] Route route_at(const AlertFacts& alert, Time began) const;
   void route(AlertFacts& alert, Time at) const;
-  void note_gap(AlertFacts& alert, Time at) const;
   void queue_behind_group(AlertFacts& alert, Time at) const;
-  void begin_firing(AlertFacts& alert, bool is_rise, Time at);
+  void note_change(AlertFacts& alert, const Route& next, bool is_dated_anew, Time at) const;
+  void note_rise(AlertFacts& alert, const Route& next, Time at) const;
   void join_group(const std::string& problem, Time at);
   void report_if_missing(const std::string& problem, Time now);
 };

@@ -10,7 +10,8 @@ namespace simulation::long_run {
 
 void PageChecker::begin(const Event& event) {
   const nlohmann::json& services = slack::child(ledger_.intent.file(), "services");
-  page_ = {event.with, slack::string_at(slack::child(services, event.what), "policy"), event.at};
+  page_ = {event.who, event.with, slack::string_at(slack::child(services, event.what), "policy"),
+           event.at};
   for (const std::string& name : std::set{page_->policy, ledger_.intent.fallback}) {
     if (const Policy* policy = ledger_.staff.policy(name)) page_->round += policy->total();
   }
@@ -27,33 +28,43 @@ void PageChecker::forget() {
 }
 
 bool PageChecker::note(const Message& message) {
-  used_at_[message.contact()] = message.at;
   if (!page_) return false;
   Page& page = *page_;
   const bool names_it = message.text.contains(page.reason);
   // A text has only the title of the first of its pages.
-  if (names_it || counts_others(message.text)) {
-    page.tried.insert(message.contact());
-    page.tried_at = message.at;
-  }
-  if (!names_it || message.volume != Message::Volume::kRing) return names_it;
+  if (names_it || counts_others(message.text)) page.tried.insert(message.contact());
+  if (!names_it || message.volume != Message::Volume::kRing || !message.offers_answer())
+    return names_it;
   if (page.ended_at && message.at > *page.ended_at + 10s)
     complain(message.at, "rings although its incident is resolved");
-  const Duration longest = 2 * page.round + ledger_.intent.repeat_after.value_or(0s) +
-                           ledger_.extremes.after_max + kTolerance;
-  if (is_undisturbed() && message.at > page.began + longest)
-    complain(message.at, "rings after its second round");
+  if (!is_undisturbed()) return true;
+  if (message.at > page.began + page.round + ledger_.extremes.after_max + kTolerance)
+    complain(message.at, "rings after its round");
+  if (!message.text.contains(page.sender) && !counts_others(message.text))
+    complain(message.at, "does not say who asks");
+  if (ledger_.staff.owner_of(message.contact()) == page.sender && has_anyone_else())
+    complain(message.at, "rings its sender");
   return true;
 }
 
-// Some commands answer all of a person's pages, and a link answers all pages of its message.
+bool PageChecker::has_anyone_else() const {
+  const Page& page = page_.value();
+  const auto is_other = [&](const std::string& name) {
+    return name != page.sender && !ledger_.staff.responders.at(name).contacts.front().has_cap();
+  };
+  return ledger_.failed_at < page.began &&
+         std::ranges::any_of(rota_.present_in(page.policy), is_other);
+}
+
+// Only the people of its steps can answer it. A cap can keep its message from them.
 void PageChecker::note(const Event& event) {
-  if (!page_ || event.verb != Verb::kSay || event.via == "alert") return;
   const auto person = ledger_.staff.responders.find(event.who);
-  const auto was_tried = [&](const Contact& one) { return page_->tried.contains(one.key()); };
-  page_->may_be_answered |=
-      person != ledger_.staff.responders.end() &&
-      (event.via != "link" || std::ranges::any_of(person->second.contacts, was_tried));
+  if (!page_ || event.verb != Verb::kSay || event.via == "alert" ||
+      person == ledger_.staff.responders.end())
+    return;
+  page_->may_be_answered |= std::ranges::any_of(person->second.contacts, [&](const Contact& one) {
+    return page_->tried.contains(one.key()) || one.has_cap();
+  });
 }
 
 bool PageChecker::is_undisturbed() const {
@@ -65,24 +76,12 @@ bool PageChecker::is_undisturbed() const {
 void PageChecker::look(Time now) {
   if (!page_ || !is_undisturbed()) return;
   Page& page = *page_;
-  const Time due = page.began + page.round + ledger_.extremes.after_max + kTolerance;
-  if (page.rounds_checked == 0 && now >= due) {
-    page.rounds_checked = 1;
-    check_first_round(now);
-  }
-  const std::optional<Duration>& pause = ledger_.intent.repeat_after;
-  if (page.rounds_checked != 1 || !pause || now < due + *pause + kCapPeriod) return;
-  page.rounds_checked = 2;
-  if (!page.tried.empty() && page.tried_at < page.began + *pause)
-    complain(now, "has had no second round");
-}
-
-void PageChecker::check_first_round(Time now) {
-  const Page& page = page_.value();
+  if (now < page.began + page.round + ledger_.extremes.after_max + kTolerance ||
+      std::exchange(page.is_checked, true))
+    return;
   const auto is_excused = [&](const Contact& one) {
-    const auto used = used_at_.find(one.key());
-    return page.tried.contains(one.key()) ||
-           (one.has_cap() && used != used_at_.end() && page.began < used->second + kCapPeriod);
+    return page.tried.contains(one.key()) || ledger_.staff.owner_of(one.key()) == page.sender ||
+           ledger_.may_be_capped(one, page.began);
   };
   for (const std::string& policy : {page.policy, ledger_.intent.fallback}) {
     for (const Duty& duty : rota_.duties(policy, true)) {

@@ -1,8 +1,7 @@
 // Checks a page that a person has started for a service. Unless someone answers, it reaches each
-// step and the fallback with its reason, does so a second time, and then ends.
+// step and the fallback with its sender and its reason, and then ends.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -31,26 +30,25 @@ class PageChecker {
 
  private:
   struct Page {
+    std::string sender;
     std::string reason;
     std::string policy;
     Time began{0};
-    Duration round{0};              // The longest that one takes.
+    Duration round{0};              // The longest that it takes.
     std::set<std::string> tried{};  // Keys of contacts.
-    Time tried_at = kLongAgo;
     std::optional<Time> ended_at{};
     bool may_be_answered = false;
-    int rounds_checked = 0;
+    bool is_checked = false;
   };
 
   [[nodiscard]] bool is_undisturbed() const;
-  void check_first_round(Time now);
+  [[nodiscard]] bool has_anyone_else() const;
   void complain(Time now, const std::string& what);
 
   const Ledger& ledger_;
   Rota& rota_;
   Verdict& verdict_;
   std::optional<Page> page_;
-  std::map<std::string, Time> used_at_;  // By the key of a contact.
 };
 
 }  // namespace simulation::long_run

@@ -5,27 +5,28 @@
 
 #include "crdt/base/duration.h"
 #include "simulation/long_run/check/excuses.h"
+#include "simulation/long_run/story/calendar.h"
 
 namespace simulation::long_run {
 
 ReachChecker::Progress& ReachChecker::progress_of(const std::string& problem) {
   const AlertFacts& alert = ledger_.known.alerts.at(problem);
   Progress& progress = progress_[problem];
-  if (progress.firing != alert.version.firing && alert.pause > kResumePauseMax) progress = {};
-  progress.firing = alert.version.firing;
+  if (progress.chain_since != alert.chain_since) progress = {.chain_since = alert.chain_since};
+  if (std::exchange(progress.first_step_since, alert.first_step_since) != alert.first_step_since)
+    progress.in_first_step_since.clear();
   return progress;
 }
 
 void ReachChecker::note(const std::string& problem, const Message& message) {
   if (message.volume == Message::Volume::kQuiet || message.provider == kAnnouncement) return;
   Progress& progress = progress_of(problem);
-  progress.tried.insert(message.contact());
+  tried_at_[{problem, message.contact()}] = message.at;
   progress.has_reached_anyone |= message.result != Message::Result::kAddressRefused;
   if (!progress.has_reached_anyone && !progress.refused) progress.refused = Refusal{message};
 }
 
 void ReachChecker::note_use(const Message& message) {
-  used_at_[message.contact()] = message.at;
   if (message.result == Message::Result::kDelivered)
     accepted_at_[message.contact()].push_back(message.at);
 }
@@ -41,7 +42,7 @@ bool ReachChecker::is_capped(const Contact& contact, Time now) const {
 // Muster itself refuses a first message that is beyond a cap, so no provider sees it.
 void ReachChecker::note_cap(const std::string& problem, const AlertFacts& alert, Time now) {
   Progress& progress = progress_of(problem);
-  if (!progress.tried.empty() || progress.refused || alert.touched_at >= alert.fired_at ||
+  if (progress.has_reached_anyone || progress.refused || alert.touched_at >= alert.fired_at ||
       now > alert.fired_at + kTolerance || alert.route.policies.size() != 1)
     return;
   const std::vector<Duty>& steps = rota_.duties(*alert.route.policies.begin(), true);
@@ -51,12 +52,6 @@ void ReachChecker::note_cap(const std::string& problem, const AlertFacts& alert,
   progress.refused = Refusal{{now, first.provider, first.address}};
 }
 
-bool ReachChecker::may_be_capped(const Contact& contact, Time now) const {
-  if (!contact.has_cap()) return false;
-  const auto used = used_at_.find(contact.key());
-  return used != used_at_.end() && now < used->second + kCapPeriod;
-}
-
 void ReachChecker::look(Time now) {
   for (const std::string& problem : ledger_.broken) {
     const AlertFacts& alert = ledger_.known.alerts.at(problem);
@@ -64,9 +59,12 @@ void ReachChecker::look(Time now) {
     if (now <= ledger_.impaired_until + kTolerance || now <= ledger_.changed_at ||
         alert.is_steered || !alert.has_sure_route() ||
         !is_owed_a_ring(problem, alert, ledger_, now)) {
-      progress_of(problem).waiting.clear();
-      progress_of(problem).refused.reset();
+      Progress& progress = progress_of(problem);
+      progress.waiting.clear();
+      progress.refused.reset();
+      progress.in_first_step_since.clear();
     } else if (looked_at_ >= alert.fired_at) {
+      check_first_step(problem, alert, now);
       check_duties(problem, alert, now);
       note_cap(problem, alert, now);
       check_refusal(problem, alert, now);
@@ -75,15 +73,49 @@ void ReachChecker::look(Time now) {
   looked_at_ = now;
 }
 
+// A heartbeat's alert and a reply are dated a moment after their messages.
+bool ReachChecker::was_tried(const std::string& problem, const Duty& duty, Time since) const {
+  return std::ranges::any_of(duty.contacts, [&](const Contact& one) {
+    const auto tried = tried_at_.find({problem, one.key()});
+    return tried != tried_at_.end() && tried->second >= since - 1s;
+  });
+}
+
+// Rules 3, 5 and 6.
+void ReachChecker::check_first_step(const std::string& problem, const AlertFacts& alert, Time now) {
+  if (!alert.follows_route()) return;
+  Progress& progress = progress_of(problem);
+  std::vector<Duty> duties;
+  for (const std::string& name : alert.policies) duties.append_range(rota_.first_step(name));
+  const std::string& holder = alert.former_holder;
+  if (now < ledger_.staff.leaves_at(holder) && !rota_.is_away(holder, now) &&
+      rota_.changed_at() < alert.first_step_since)
+    duties.push_back({holder, ledger_.staff.responders.at(holder).contacts});
+  const auto may_wait = [&](const Contact& one) { return one.after > 0s || one.has_cap(); };
+  const auto earlier = std::exchange(progress.in_first_step_since, {});
+  for (const Duty& duty : duties) {
+    const Time since = earlier.contains(duty.name) ? earlier.at(duty.name) : now;
+    progress.in_first_step_since[duty.name] = since;
+    if (now < since + kTolerance || std::ranges::all_of(duty.contacts, may_wait) ||
+        was_tried(problem, duty, alert.first_step_since))
+      continue;
+    const bool is_newcomer = since <= rota_.changed_at() + 1min;
+    verdict_.add({is_newcomer ? Promise::kStepRingsAPlace : Promise::kChainBeginsAgain, now,
+                  problem,
+                  crdt::concat(problem, " should have rung ", duty.name, " in step 1 at ",
+                               moment_text(since), ", and has not.")});
+  }
+}
+
 void ReachChecker::check_duties(const std::string& problem, const AlertFacts& alert, Time now) {
   Progress& progress = progress_of(problem);
   const Extremes& extremes = ledger_.extremes;
   std::map<std::string, Duration> still_waiting;
   const auto check = [&](const Duty& duty, Duration allowed) {
     if (progress.fulfilled.contains(duty.name)) return;
-    const auto was_tried = [&](const Contact& one) { return progress.tried.contains(one.key()); };
-    if (std::ranges::any_of(duty.contacts, was_tried)) progress.fulfilled.insert(duty.name);
-    if (progress.fulfilled.contains(duty.name) || may_be_capped(duty.contacts.front(), now)) return;
+    if (was_tried(problem, duty, alert.chain_since)) progress.fulfilled.insert(duty.name);
+    if (progress.fulfilled.contains(duty.name) || ledger_.may_be_capped(duty.contacts.front(), now))
+      return;
     const Duration waited = still_waiting[duty.name] =
         progress.waiting[duty.name] + (now - looked_at_);
     if (waited <= allowed + duty.contacts.front().after + extremes.wait_max + kTolerance) return;
@@ -126,7 +158,7 @@ void ReachChecker::check_refusal(const std::string& problem, const AlertFacts& a
   if (now < refused.at + kTolerance) return;
   const auto fails = [&](const Contact& one) {
     return providers_.fails(one.key(), refused.at) || providers_.fails(one.key(), now) ||
-           may_be_capped(one, now);
+           ledger_.may_be_capped(one, now);
   };
   std::erase_if(duties, [&](const Duty& one) { return std::ranges::all_of(one.contacts, fails); });
   if (duties.empty() || refused.at < alert.fired_at || alert.policies != alert.route.policies)

@@ -1,5 +1,5 @@
-// Checks that an unanswered alert reaches whoever is responsible now, on each of their contacts,
-// and then the fallback. Only the time in which the alert is owed a ring counts, also across flaps.
+// Checks that an unanswered alert rings step 1 at once, and then reaches whoever is responsible now,
+// on each of their contacts, and the fallback. Only the time in which it is owed a ring counts.
 #pragma once
 
 #include <map>
@@ -33,17 +33,19 @@ class ReachChecker {
   };
 
   struct Progress {
-    int firing = 0;
-    std::set<std::string> tried{};              // Keys of contacts.
-    std::set<std::string> fulfilled{};          // Names of duties.
-    std::map<std::string, Duration> waiting{};  // By the name of a duty.
+    Time chain_since = kLongAgo;
+    Time first_step_since = kLongAgo;
+    std::set<std::string> fulfilled{};                  // Names of duties.
+    std::map<std::string, Duration> waiting{};          // By the name of a duty.
+    std::map<std::string, Time> in_first_step_since{};  // By the name of a duty.
     bool has_reached_anyone = false;
     std::optional<Refusal> refused{};  // The latest, until someone is reached.
   };
 
   [[nodiscard]] Progress& progress_of(const std::string& problem);
-  [[nodiscard]] bool may_be_capped(const Contact& contact, Time now) const;
   [[nodiscard]] bool is_capped(const Contact& contact, Time now) const;
+  [[nodiscard]] bool was_tried(const std::string& problem, const Duty& duty, Time since) const;
+  void check_first_step(const std::string& problem, const AlertFacts& alert, Time now);
   void note_cap(const std::string& problem, const AlertFacts& alert, Time now);
   void check_duties(const std::string& problem, const AlertFacts& alert, Time now);
   void check_refusal(const std::string& problem, const AlertFacts& alert, Time now);
@@ -53,9 +55,9 @@ class ReachChecker {
   Rota& rota_;
   Verdict& verdict_;
   Time looked_at_{0};
-  std::map<std::string, Progress> progress_;              // By problem.
-  std::map<std::string, Time> used_at_;                   // By the key of a contact.
-  std::map<std::string, std::vector<Time>> accepted_at_;  // The same.
+  std::map<std::string, Progress> progress_;                      // By problem.
+  std::map<std::pair<std::string, std::string>, Time> tried_at_;  // By problem and contact.
+  std::map<std::string, std::vector<Time>> accepted_at_;          // By contact.
 };
 
 }  // namespace simulation::long_run

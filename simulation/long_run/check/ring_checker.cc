@@ -11,27 +11,17 @@ namespace {
 constexpr std::chrono::seconds kTimeToStop{10};  // For a message that is already on its way.
 constexpr int kRepeatsToKnowARhythm = 2;
 constexpr int kRepeatsMissedMax = 3;
-constexpr int kFlapsToBeFlapping = 3;
-constexpr std::chrono::minutes kShortPause{2};
 
 std::string ago(Time then, Time now) { return crdt::duration_text(now - then) + " ago"; }
-
-std::string past_tense_of(GivenAnswer::Kind kind) {
-  if (kind == GivenAnswer::Kind::kAcknowledgement) return " acknowledged it ";
-  return kind == GivenAnswer::Kind::kSnooze ? " snoozed it " : " closed it ";
-}
 
 }  // namespace
 
 Duration RingChecker::time_to_finish() const {
-  return 2 * ledger_.extremes.policy_max + ledger_.extremes.after_max + kResumePauseMax;
+  return 2 * ledger_.extremes.policy_max + ledger_.extremes.after_max + kMessageDelayMax;
 }
 
 void RingChecker::check(const Message& message, const std::vector<std::string>& problems) {
-  if (message.result != Message::Result::kDelivered) {
-    failed_at_ = message.at;
-    return;
-  }
+  if (message.result != Message::Result::kDelivered) return;
   const Contact* contact = ledger_.staff.contact(message.contact());
   const bool rings =
       message.volume == Message::Volume::kRing || (contact != nullptr && contact->is_urgent_only);
@@ -62,8 +52,9 @@ RingChecker::Objected RingChecker::object(const std::string& problem,
   if (auto found = object_by_sender(problem, message.at)) return found;
   if (!alert.is_firing) return std::nullopt;
   if (auto found = object_by_configuration(alert, message.at)) return found;
-  if (auto found = object_by_answer(alert, message.at)) return found;
-  return object_to_recipient(problem, message);
+  if (auto found = object_by_hold(alert, message.at)) return found;
+  if (auto found = object_to_recipient(alert, message)) return found;
+  return object_to_time(problem, message);
 }
 
 RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, Time at) const {
@@ -86,11 +77,9 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
                          alert.touched_at, ledger_.impaired_until});
   // The end of a snooze promises a page, which waits for the service's hours.
   const auto& hours = alert.route.urgent_hours;
-  for (const GivenAnswer& answer : alert.answers) {
-    const Time end = answer.at + answer.length;
-    since = std::max(since, hours && answer.kind == GivenAnswer::Kind::kSnooze
-                                ? next_opening(*hours, end)
-                                : end);
+  for (const Hold& hold : alert.holds) {
+    const Time end = hold.at + hold.length;
+    since = std::max(since, hours && !hold.acknowledges() ? next_opening(*hours, end) : end);
   }
   if (at < since + time_to_finish()) return std::nullopt;
   return {{Promise::kStaleAlertIsSilent, "its sender, which repeats every " +
@@ -100,13 +89,10 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
 
 RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& alert, Time at) const {
   const Route& route = alert.route;
-  // An edit stops a page at once. After a fall in severity, it goes on to its end.
-  const bool is_by_edit = !route.silenced_by.empty() && ledger_.changed_at == alert.urgent_at;
-  const Time stops_at = is_by_edit
-                            ? alert.urgent_at + kTimeToStop
-                            : std::max(alert.urgent_at, ledger_.impaired_until) + time_to_finish();
-  if (route.rings() && alert.awaits_report() && !alert.was_ever_urgent &&
-      alert.touched_at <= alert.reported_at) {
+  // The route of another hour can lead to a service for which it is urgent.
+  const Time stops_at = alert.urgent_at + (route.has_hours ? time_to_finish() : kTimeToStop);
+  if (route.rings() && alert.awaits_report() && !alert.is_steered && alert.holds.empty() &&
+      !alert.was_ever_urgent) {
     return {{Promise::kEditWaitsForReport,
              "it was muted when its sender last reported it, " + ago(alert.reported_at, at)}};
   }
@@ -131,63 +117,89 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
   return std::nullopt;
 }
 
-RingChecker::Objected RingChecker::object_by_answer(const AlertFacts& alert, Time at) const {
-  if (alert.answers.empty() || !alert.answers.back().is_sure) return std::nullopt;
-  const GivenAnswer& answer = alert.answers.back();
-  const bool is_acknowledgement = answer.kind == GivenAnswer::Kind::kAcknowledgement;
-  const Time end = is_acknowledgement ? std::min(answer.at + ledger_.extremes.ack_timeout_min,
-                                                 ledger_.staff.leaves_at(answer.who))
-                                      : answer.at + answer.length;
-  if (at < answer.at + kTimeToStop || at + kTimeToStop > end || !answer.version.is_urgent ||
-      alert.route.rank < answer.version.rank) {
+RingChecker::Objected RingChecker::object_by_hold(const AlertFacts& alert, Time at) const {
+  if (alert.holds.empty()) return std::nullopt;
+  const Hold& hold = alert.holds.back();
+  if (!hold.is_sure || at < hold.at + kTimeToStop ||
+      at + kTimeToStop > ledger_.earliest_end_of(hold) || !hold.version.is_urgent ||
+      alert.version.rank < hold.version.rank ||
+      (!hold.is_about_firing() && hold.version.firing != alert.version.firing)) {
     return std::nullopt;
   }
-  const std::string what = answer.who + past_tense_of(answer.kind) + ago(answer.at, at);
-  const bool is_whole = alert.covers_all_policies(answer);
-  const bool is_same = answer.version.firing == alert.version.firing;
-  if (is_whole && (is_same || answer.kind == GivenAnswer::Kind::kSnooze))
-    return {{alert.route.rings() ? Promise::kAnswerHolds : Promise::kQuietAlertDoesNotRing, what}};
-  if (is_same && answer.was_promised && ledger_.changed_at < answer.at)
-    return {{Promise::kReplyIsTrue, what + ", and read that nobody else will be paged"}};
-  const bool has_flapped = answer.version.firing + 1 == alert.version.firing &&
-                           alert.flaps >= kFlapsToBeFlapping && alert.pause > 0s &&
-                           alert.pause <= kShortPause;
-  if (is_whole && is_acknowledgement && has_flapped) {
-    return {{Promise::kAnswerOutlastsFlap,
-             what + ", and it has flapped " + std::to_string(alert.flaps) + " times"}};
-  }
-  return std::nullopt;
+  const std::string what = hold.who + " answered it " + ago(hold.at, at);
+  if (alert.covers_all_policies(hold)) return {{Promise::kAnswerHolds, what}};
+  // Someone else may hold it for another policy, and not for as long.
+  const auto may_be_over = [&](const Hold& one) {
+    return at + kTimeToStop > ledger_.earliest_end_of(one);
+  };
+  if (!hold.was_promised || std::max(ledger_.changed_at, alert.routed_at) >= hold.at ||
+      alert.touched_at > hold.at || std::ranges::any_of(alert.holds, may_be_over))
+    return std::nullopt;
+  return {{Promise::kReplyIsTrue, what + ", and read that nobody else will be paged"}};
 }
 
-RingChecker::Objected RingChecker::object_to_recipient(const std::string& problem,
+std::ptrdiff_t RingChecker::places_of(const std::string& person, const AlertFacts& alert, Time from,
+                                      Time to) const {
+  std::set<std::string> policies = alert.policies;
+  policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
+  policies.insert(ledger_.intent.fallback);
+  return std::ranges::count_if(policies, [&](const std::string& policy) {
+    return rota_.named_by(policy, from, to).contains(person);
+  });
+}
+
+// Rules 1 and 3. DutyChecker judges the rings of those who are away.
+RingChecker::Objected RingChecker::object_to_recipient(const AlertFacts& alert,
                                                        const Message& message) const {
-  const AlertFacts& alert = ledger_.known.alerts.at(problem);
   const std::string person = ledger_.staff.owner_of(message.contact());
   const Time at = message.at;
   if (ledger_.staff.leaves_at(person) < at - kTimeToStop)
     return {{Promise::kRingGoesToTheResponsible, "they have left"}};
-  // An earlier route or shift, or an outage, can explain a message for this long.
+  // A page of an earlier route, or an outage, can explain a message for this long.
   const Time from = at - time_to_finish();
   if (alert.is_steered || alert.policies != alert.route.policies ||
+      alert.holders.contains(person) || rota_.is_away(person, at) ||
       std::max(ledger_.changed_at, ledger_.impaired_until) >= from) {
     return std::nullopt;
   }
-  std::set<std::string> policies = alert.policies;
-  policies.insert(alert.possible_policies.begin(), alert.possible_policies.end());
-  const bool has_several = policies.size() > 1;
-  policies.insert(ledger_.intent.fallback);
-  const auto naming = std::ranges::count_if(policies, [&](const std::string& policy) {
-    return rota_.named_by(policy, from, at).contains(person);
-  });
-  if (naming == 0)
+  if (places_of(person, alert, from, at) == 0 && !rota_.is_away(person, from))
     return {
         {Promise::kRingGoesToTheResponsible, "neither its policies nor the fallback name them"}};
-  // Two policies can name one person, a failure ends a step early, and a cap delays texts.
+  const bool has_cap = ledger_.staff.contact(message.contact())->has_cap();
+  if (places_of(person, alert, at - (has_cap ? kMessageDelayMax : 1min), at) == 0 &&
+      !rota_.has_empty_place(at))
+    return {{Promise::kStepRingsAPlace, "someone else has taken their place"}};
+  return std::nullopt;
+}
+
+// Rules 1 and 6. A failure ends a step early, and a cap delays texts.
+RingChecker::Objected RingChecker::object_to_time(const std::string& problem,
+                                                  const Message& message) const {
+  const AlertFacts& alert = ledger_.known.alerts.at(problem);
+  const std::string person = ledger_.staff.owner_of(message.contact());
+  const Time at = message.at;
+  const Time from = at - time_to_finish();
+  const Contact* contact = ledger_.staff.contact(message.contact());
+  if (!alert.follows_route() || alert.policies.size() != 1 || contact == nullptr ||
+      contact->has_cap() || alert.holders.contains(person) ||
+      std::max({rota_.changed_at(), ledger_.impaired_until, ledger_.failed_at}) >= from) {
+    return std::nullopt;
+  }
+  const std::string& name = *alert.policies.begin();
+  const std::vector<Duty> first = rota_.first_step(name);
+  const auto is_sure = [](const Duty& one) { return !one.contacts.front().has_cap(); };
+  const auto is_theirs = [&](const Duty& one) {
+    return std::ranges::contains(one.contacts, message.contact(), &Contact::key);
+  };
+  if (alert.chain_since == alert.fired_at && alert.touched_at <= alert.fired_at &&
+      std::ranges::any_of(first, is_sure) && std::ranges::none_of(first, is_theirs) &&
+      !person.contains('/') &&
+      at + kTimeToStop < alert.fired_at + ledger_.staff.policy(name)->steps.front().wait)
+    return {{Promise::kNewFiringWaits, "step 1 began only " + ago(alert.fired_at, at)}};
   const auto earlier = rung_at_.find({problem, message.contact()});
-  if (earlier == rung_at_.end() || has_several || naming > 1 || failed_at_ >= from ||
-      alert.touched_at >= from || ledger_.staff.contact(message.contact())->has_cap() ||
-      earlier->second < alert.fired_at ||
-      at + kTimeToStop > earlier->second + ledger_.extremes.wait_min) {
+  if (earlier == rung_at_.end() || earlier->second < alert.fired_at || alert.touched_at >= from ||
+      at + kTimeToStop > earlier->second + ledger_.extremes.wait_min ||
+      places_of(person, alert, from, at) > 1) {
     return std::nullopt;
   }
   return {{Promise::kStepRingsOnce, "they were rung for it " + ago(earlier->second, at)}};

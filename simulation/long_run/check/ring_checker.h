@@ -31,9 +31,12 @@ class RingChecker {
   [[nodiscard]] Objected object(const std::string& problem, const Message& message) const;
   [[nodiscard]] Objected object_by_sender(const std::string& problem, Time at) const;
   [[nodiscard]] Objected object_by_configuration(const AlertFacts& alert, Time at) const;
-  [[nodiscard]] Objected object_by_answer(const AlertFacts& alert, Time at) const;
-  [[nodiscard]] Objected object_to_recipient(const std::string& problem,
-                                             const Message& message) const;
+  [[nodiscard]] Objected object_by_hold(const AlertFacts& alert, Time at) const;
+  [[nodiscard]] Objected object_to_recipient(const AlertFacts& alert, const Message& message) const;
+  [[nodiscard]] Objected object_to_time(const std::string& problem, const Message& message) const;
+  // How many of the alert's policies and the fallback name the person in that time.
+  [[nodiscard]] std::ptrdiff_t places_of(const std::string& person, const AlertFacts& alert,
+                                         Time from, Time to) const;
   // The time for the present round and the fallback to end.
   [[nodiscard]] Duration time_to_finish() const;
 
@@ -41,7 +44,6 @@ class RingChecker {
   const Rota& rota_;
   Verdict& verdict_;
   std::map<std::pair<std::string, std::string>, Time> rung_at_;  // By problem and contact.
-  Time failed_at_ = kLongAgo;                                    // Of any message.
 };
 
 }  // namespace simulation::long_run

@@ -1,6 +1,7 @@
 #include "simulation/long_run/check/rota.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
@@ -9,7 +10,7 @@ namespace simulation::long_run {
 
 void Rota::read_shifts() {
   shifts_.clear();
-  boundaries_ = {peer_.now()};
+  boundaries_ = {ledger_.changed_at};
   const std::string range =
       "?from=" + instant_text(peer_.now()) + "&to=" + instant_text(ledger_.story.length + 1h);
   std::set<std::string> names = ledger_.staff.schedules;
@@ -25,7 +26,8 @@ void Rota::read_shifts() {
       Shift shift{parse_instant(one.at("start")).value(), parse_instant(one.at("end")).value(), {}};
       for (const nlohmann::json& id : one.at("people"))
         shift.people.push_back(ledger_.staff.name_with_id(id));
-      boundaries_.insert(shift.start);
+      boundaries_.insert(shift.end);
+      if (shift.start > peer_.now()) boundaries_.insert(shift.start);
       shifts_[name].push_back(std::move(shift));
     }
   }
@@ -49,11 +51,12 @@ bool Rota::is_away(const std::string& name, Time at) const {
                              [&](const Absence& one) { return one.start <= at && at < one.end; });
 }
 
-bool Rota::has_someone_present(const std::string& policy) const {
-  const Time now = peer_.now();
-  return std::ranges::any_of(named_by(policy, now, now), [&](const std::string& name) {
-    return !name.starts_with("room/") && !is_away(name, now) &&
-           !ledger_.staff.responders.at(name).contacts.empty();
+bool Rota::is_spared(const std::string& name) const {
+  const auto took = ledger_.known.took_shift_at.find(name);
+  return std::ranges::any_of(absences_of(name), [&](const Absence& one) {
+    const Time entered = one.id.empty() ? kLongAgo : one.start;
+    return one.start <= peer_.now() && peer_.now() < one.end &&
+           (took == ledger_.known.took_shift_at.end() || took->second < entered);
   });
 }
 
@@ -61,8 +64,9 @@ void Rota::update() {
   if (peer_.is_running() && std::exchange(read_for_, ledger_.changed_at) != ledger_.changed_at)
     read_shifts();
   if (boundaries_.empty() || *boundaries_.begin() > peer_.now()) return;
-  boundaries_.erase(boundaries_.begin(), boundaries_.upper_bound(peer_.now()));
-  changed_at_ = peer_.now();
+  const auto next = boundaries_.upper_bound(peer_.now());
+  changed_at_ = *std::prev(next);
+  boundaries_.erase(boundaries_.begin(), next);
   duties_.clear();
 }
 
@@ -75,6 +79,11 @@ std::set<std::string> Rota::on_call(const std::string& schedule, Time from, Time
       people.insert(shift.people.begin(), shift.people.end());
   }
   return people;
+}
+
+bool Rota::has_empty_place(Time at) const {
+  return std::ranges::any_of(shifts_,
+                             [&](const auto& one) { return on_call(one.first, at, at).empty(); });
 }
 
 std::set<std::string> Rota::named_by(const Step& step, Time from, Time to) const {
@@ -93,20 +102,52 @@ std::set<std::string> Rota::named_by(const std::string& policy, Time from, Time 
   return named;
 }
 
+// Whoever a schedule shows is present. A room beside people is only told.
+std::set<std::string> Rota::rung_by(const Step& step, Absent absent) const {
+  const Time now = peer_.now();
+  const std::set<std::string> shown = named_by(Step{.schedules = step.schedules}, now, now);
+  std::set<std::string> rung = named_by(step, now, now);
+  std::erase_if(rung, [&](const std::string& name) {
+    return ledger_.staff.responders.at(name).contacts.empty() ||
+           (absent == Absent::kExcused && is_away(name, now) && !shown.contains(name)) ||
+           (name.starts_with("room/") && step.responders.size() + step.schedules.size() > 1);
+  });
+  return rung;
+}
+
+std::set<std::string> Rota::present_in(const std::string& policy) const {
+  std::set<std::string> present;
+  if (const Policy* found = ledger_.staff.policy(policy)) {
+    for (const Step& step : found->steps) present.merge(rung_by(step, Absent::kExcused));
+  }
+  std::erase_if(present, [](const std::string& name) { return name.starts_with("room/"); });
+  return present;
+}
+
+std::vector<Duty> Rota::first_step(const std::string& policy) const {
+  std::vector<Duty> duties;
+  const Policy* found = ledger_.staff.policy(policy);
+  if (found == nullptr) return duties;
+  const Step& step = found->steps.front();
+  for (const std::string& name : rung_by(step, Absent::kExcused)) {
+    if (duties.empty() || !step.takes_turns)
+      duties.push_back({step.takes_turns ? "step 1 of " + policy : name, {}});
+    duties.back().contacts.append_range(ledger_.staff.responders.at(name).contacts);
+  }
+  return duties;
+}
+
 const std::vector<Duty>& Rota::duties(const std::string& policy, bool by_step, Absent absent) {
   const auto [cached, is_new] = duties_.try_emplace({policy, by_step, absent});
   std::vector<Duty>& duties = cached->second;
   const Policy* found = ledger_.staff.policy(policy);
-  const bool excuses =
-      is_new && absent == Absent::kExcused &&
-      (has_someone_present(policy) || has_someone_present(ledger_.intent.fallback));
-  for (std::size_t i = 0; is_new && found != nullptr && i < found->steps.size(); ++i) {
+  if (!is_new || found == nullptr) return duties;
+  if (present_in(policy).empty() && present_in(ledger_.intent.fallback).empty())
+    absent = Absent::kIncluded;
+  for (std::size_t i = 0; i < found->steps.size(); ++i) {
     const Step& step = found->steps[i];
     Duty shared{"step " + std::to_string(i + 1) + " of " + policy, {}};
-    for (const std::string& name : named_by(step, peer_.now(), peer_.now())) {
-      if (excuses && is_away(name, peer_.now())) continue;
-      // A room beside people is only told.
-      if (name.starts_with("room/") && step.responders.size() + step.schedules.size() > 1) continue;
+    for (const std::string& name : rung_by(step, absent)) {
       for (const Contact& contact : ledger_.staff.responders.at(name).contacts) {
         shared.contacts.push_back(contact);
         if (!by_step && !step.takes_turns)

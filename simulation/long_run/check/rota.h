@@ -31,12 +31,18 @@ class Rota {
   // Everyone who is on call at some time from `from` to `to`.
   [[nodiscard]] std::set<std::string> on_call(const std::string& schedule, Time from,
                                               Time to) const;
+  [[nodiscard]] bool has_empty_place(Time at) const;
   // Everyone whom the policy's steps name in that time.
   [[nodiscard]] std::set<std::string> named_by(const std::string& policy, Time from, Time to) const;
+  // Everyone whom the policy's steps ring now. A room does not count.
+  [[nodiscard]] std::set<std::string> present_in(const std::string& policy) const;
 
   [[nodiscard]] bool is_away(const std::string& name, Time at) const;
-  // Whether a step of the policy names someone, other than a room, who is not away now.
-  [[nodiscard]] bool has_someone_present(const std::string& policy) const;
+  // Whether the person is away, and has not taken a shift since they entered that absence.
+  [[nodiscard]] bool is_spared(const std::string& name) const;
+
+  // One for each person whom step 1 rings now, or one in all if it takes turns.
+  [[nodiscard]] std::vector<Duty> first_step(const std::string& policy) const;
 
   // Whether those who are away count, although someone else in the policy or the fallback is not.
   enum class Absent { kExcused, kIncluded };
@@ -54,6 +60,7 @@ class Rota {
   };
 
   [[nodiscard]] std::set<std::string> named_by(const Step& step, Time from, Time to) const;
+  [[nodiscard]] std::set<std::string> rung_by(const Step& step, Absent absent) const;
   [[nodiscard]] std::vector<Absence> absences_of(const std::string& name) const;
   void read_shifts();
 

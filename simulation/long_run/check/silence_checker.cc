@@ -124,11 +124,9 @@ void SilenceChecker::check_loudness(const std::string& problem, const AlertFacts
     verdict_.add({Promise::kUnattendedIsLoud, peer_.now(), problem,
                   ledger_.story.subject_of(problem) + " is unattended, and " + what + '.'});
   };
-  const Time since =
-      alert.urgent_since == alert.fired_at ? alert.may_fire_since : alert.urgent_since;
   const auto was_told = [&](const std::string& place) {
     const auto post = posts_.find({problem, place});
-    return post != posts_.end() && post->second >= since - kResumePauseMax;
+    return post != posts_.end() && post->second >= alert.urgent_since - kReturnWithin;
   };
   if (!peer_.call("GET", "/api/v1/on-call/warnings").text.contains("unattended"))
     complain("`doctor` does not say so");

@@ -86,8 +86,12 @@ Duration Policy::round() const {
 }
 
 Staff::Staff(const json& file) {
-  for (const auto& [handle, entry] : child(file, "people").items())
+  Step operators;
+  for (const auto& [handle, entry] : child(file, "people").items()) {
     responders[handle] = read_listed_person(handle, entry);
+    if (slack::true_at(entry, "operator")) operators.responders.push_back(handle);
+  }
+  if (!operators.responders.empty()) policies[kOperators] = {{operators}};
   for (const auto& [name, entry] : child(file, "rooms").items()) {
     for (const auto& [kind, url] : entry.items()) {
       const std::string address = string_at(entry, kind);

@@ -53,6 +53,9 @@ struct Responder {
 // Follows the name of a schedule whose next people a step notifies.
 inline constexpr const char* kNextOf = "/next";
 
+// The policy that is the fallback unless the configuration names another.
+inline constexpr const char* kOperators = "Operators";
+
 struct Step {
   std::vector<std::string> responders{};  // Names in Staff::responders.
   std::vector<std::string> schedules{};

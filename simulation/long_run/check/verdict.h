@@ -1,10 +1,9 @@
 // Collects the breaches of one run.
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
-#include <utility>
+#include <tuple>
 #include <vector>
 
 #include "simulation/long_run/check/checks.h"
@@ -16,14 +15,14 @@ class Verdict {
  public:
   explicit Verdict(const Ledger& ledger) : ledger_(ledger) {}
 
-  // Keeps one breach of each promise for a series of firings, and files it under its likely cause.
+  // Keeps one breach of each promise for a series of firings.
   void add(Breach breach);
 
   [[nodiscard]] const std::vector<Breach>& breaches() const { return breaches_; }
 
  private:
   const Ledger& ledger_;
-  std::map<std::pair<std::string, int>, std::set<Promise>> broken_;  // By problem and series.
+  std::set<std::tuple<Promise, std::string, int>> broken_;  // With the problem and its series.
   std::vector<Breach> breaches_;
 };
 

@@ -22,6 +22,9 @@ struct ListedAlert {
   bool is_about_muster = false;  // Its title can name a problem all the same.
 
   [[nodiscard]] bool is_about(const std::string& subject) const { return title.contains(subject); }
+  [[nodiscard]] bool is_unanswered() const {
+    return attention == "escalating" || attention == "unattended";
+  }
 };
 
 [[nodiscard]] std::vector<ListedAlert> list_alerts(Peer& peer, const std::string& state = "firing");

@@ -35,7 +35,7 @@ std::string without_escapes(std::string text) {
 // Notices such as reminders are no pages. Most providers show that only in the title.
 bool is_reminder(const std::string& text) {
   return text.contains("Missed: ") || text.contains("you acknowledged ") ||
-         text.contains(" stale alert");
+         text.contains("Reminder: the holder of ") || text.contains(" stale alert");
 }
 
 bool is_about_duties(const std::string& text) {

@@ -69,7 +69,7 @@ json SetupDrawer::person(const std::string& name) {
   }
   if (sets(2)) entry["name"] = name + " Doe";
   if (sets(2)) entry["zone"] = one_of(some_zones());
-  if (sets(5)) entry["operator"] = true;
+  if (sets(5) || (keeps_defaults_ && name == "jo")) entry["operator"] = true;
   if (sets(30)) entry["deactivated"] = some_time(24h, std::max<Time>(24h, length_));
   if (sets(3)) entry["email"] = name + "@example.com";
   if (entry.contains("email") && sets(3)) return entry;
@@ -254,6 +254,7 @@ json SetupDrawer::safeguards(const json& setup) {
   json entry = json::object();
   if (!keeps_defaults_ && random_.chance(2, 3))
     entry["fallback"] = random_.pick(entry_names(setup, sets(4) ? "schedules" : "policies"));
+  if (!entry.contains("fallback") && sets(2)) entry["fallback"] = "never";
   if (sets(2)) entry["repeat_after"] = one_of({"30m", "4h", "never"});
   if (sets(2)) entry["ack_timeout"] = one_of({"4h", "3d", "never"});
   if (sets(3)) entry["mute_after_resolve"] = one_of({"2m", "1h"});

@@ -83,6 +83,9 @@ enum class Verb {
   kPage,
 };
 
+// As the command of a kSay event, it resolves an incident and confirms that.
+inline constexpr const char* kConfirmedResolution = "resolve anyway";
+
 // Each verb uses some of the fields.
 struct Event {
   Time at{0};

@@ -1,4 +1,4 @@
-# A snooze outlasts a resolution.
+# A snooze outlasts a resolution of four minutes.
 length: 1h
 setup:
   people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}

@@ -8,4 +8,4 @@ senders: {mon: {format: alertmanager, repeat: 15m, service: shop}}
 problems: {Disk: {sender: mon, labels: {team: shop}}, Queue: {sender: mon}}
 events:
   - {at: 1m, do: break, what: Disk, with: critical}
-  - {at: 2m, do: say, who: ann, what: Disk, with: resolve, via: incident}
+  - {at: 2m, do: say, who: ann, what: Disk, with: resolve anyway, via: incident}

@@ -18,4 +18,4 @@ events:
   - {at: 1m, do: break, what: First, with: critical}
   - {at: 2m, do: break, what: Disk, with: critical}
   - {at: 3m, do: break, what: Index, with: critical}
-  - {at: 4m, do: say, who: ann, what: Disk, with: resolve, via: incident}
+  - {at: 4m, do: say, who: ann, what: Disk, with: resolve anyway, via: incident}

@@ -1,4 +1,4 @@
-# Nobody answers a person's page of a service. The fallback gets it too, and all get it twice.
+# Nobody answers a person's page of a service. The fallback gets it too, and then it ends.
 length: 5h
 setup:
   people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{sms: "+15005550101"}]}, cy: {contacts: [{ntfy: cy}]}}

@@ -11,4 +11,4 @@ senders: {monitor: {format: alertmanager, repeat: 4h, service: shop}}
 problems: {Fault100: {key: Group100, sender: monitor}}
 events:
   - {at: 10m, do: break, what: Fault100, with: critical}
-  - {at: 12m, do: say, who: ann, what: Fault100, with: resolve, via: incident}
+  - {at: 12m, do: say, who: ann, what: Fault100, with: resolve anyway, via: incident}

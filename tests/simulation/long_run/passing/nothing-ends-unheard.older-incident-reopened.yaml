@@ -9,9 +9,9 @@ problems: {Disk: {sender: mon}}
 events:
   - {at: 1m, do: break, what: Disk, with: critical}
   - {at: 2m, do: recover, what: Disk, via: lost}
-  - {at: 3m, do: say, who: ann, what: Disk, with: resolve, via: incident}
+  - {at: 3m, do: say, who: ann, what: Disk, with: resolve anyway, via: incident}
   - {at: 2h, do: break, what: Disk, with: critical}
   - {at: 2h1m, do: recover, what: Disk, via: lost}
   - {at: 3h, do: say, who: ann, what: Disk, with: reopen, via: incident}
-  - {at: 3d, do: say, who: ann, what: Disk, with: resolve, via: incident}
+  - {at: 3d, do: say, who: ann, what: Disk, with: resolve anyway, via: incident}
   - {at: 3d14h, do: break, what: Disk, with: critical}

@@ -11,4 +11,4 @@ problems: {Fault100: {key: Group100, sender: monitor}}
 events:
   - {at: 10m, do: break, what: Fault100, with: error}
   - {at: 30m, do: say, who: ann, what: Fault100, with: declare, via: alert}
-  - {at: 40m, do: say, who: ann, what: Fault100, with: resolve, via: incident}
+  - {at: 40m, do: say, who: ann, what: Fault100, with: resolve anyway, via: incident}

@@ -1,0 +1,14 @@
+# Ann's acknowledgement replaces her snooze. The alert then resolves, and soon returns.
+length: 1h
+setup:
+  people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+  policies: {web: {steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
+  services: {shop: {policy: web}}
+senders: {mon: {format: generic, service: shop}}
+problems: {Disk: {sender: mon}}
+events:
+  - {at: 1m, do: break, what: Disk, with: error}
+  - {at: 2m, do: say, who: ann, what: Disk, with: snooze 4h, via: alert}
+  - {at: 5m, do: say, who: ann, what: Disk, with: ack, via: alert}
+  - {at: 10m, do: recover, what: Disk}
+  - {at: 12m, do: break, what: Disk, with: error}
