@@ -1,6 +1,6 @@
 // A *request* is a page that a person or a playbook has asked for, with the pages that follow it:
-// the fallback's, and those after an answer. It has no stored record. One is made from its pages, so
-// that assess() decides for it as for an alert. This is rule 10 of docs/reference/alert-life.md.
+// the fallback's, and those after an answer. It has no stored record. One is made from its pages,
+// so that assess() decides for it as for an alert. This is rule 10 of docs/reference/alert-life.md.
 #pragma once
 
 #include <optional>

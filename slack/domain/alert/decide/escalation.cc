@@ -154,7 +154,7 @@ class Escalation {
            std::min(*pause * (is_slowed ? kDesertedPauses : 0), kDesertedDelayMax);
   }
 
-  // Continues the step of the last page. Its wait and its contacts' delays end when they would have.
+  // Continues the last page's step. Its wait and its contacts' delays end when they would have.
   [[nodiscard]] std::optional<PageNeed> resumed(PageNeed need) const {
     const crdt::WallTime stopped = std::min(last_->stopped_at.value_or(around_.now), around_.now);
     // The peer that has just stopped or moved it may know of something that is still on its way.

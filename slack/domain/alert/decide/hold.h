@@ -26,7 +26,7 @@ struct Standing {
   }
 };
 
-// `policy` is "" if the alert has none. A policy that has taken the place of another has its answers.
+// `policy` is "" if the alert has none. A policy that replaces another has that one's answers.
 [[nodiscard]] Standing standing_of(const AlertRecord& record, const Routing& routing,
                                    const Settings& settings, const std::string& policy);
 

@@ -14,8 +14,8 @@ namespace slack::incident {
 // Returns the id of the page that a request starts.
 [[nodiscard]] std::string page_id(const Home& home, const crdt::RequestId& request,
                                   const std::string& target);
-// Sets the time, the generation and, unless it continues a request, the author. Of the pages that have ended, it removes the oldest
-// unless they are needed.
+// Sets the time, the generation and, unless it continues a request, the author. Of the pages that
+// have ended, it removes the oldest unless they are needed.
 void start_page(Draft& draft, PageStart start,
                 const std::function<bool(const Page&)>& is_needed = &Page::has_alerts);
 // A page that the settings ask for.

@@ -26,8 +26,8 @@ namespace slack::paging {
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
                      OnCallSetup& setup, crdt::WallTime time);
 
-// Notifies the newcomers to the pages of one round at once, each through one of them. `pages` are in
-// the order of their start.
+// Notifies the newcomers to the pages of one round at once, each through one of them. `pages` are
+// in the order of their start.
 void add_newcomers(PageStore& store, const Home& home, const std::vector<const Page*>& pages,
                    OnCallSetup& setup);
 [[nodiscard]] bool has_newcomers(const std::vector<const Page*>& pages, OnCallSetup& setup);

@@ -106,6 +106,7 @@ TEST(Attention, UndoingAResolutionContinuesTheEscalation) {
 
 TEST(Attention, ReopeningContinuesThePageOfAPerson) {
   Pager team(with_fallback());
+  team.slack.users().add({"U5", "Eve"});
   team.ir("page checkout", "U5");
   team.wait(1s);
   team.ir("resolve");

@@ -50,6 +50,7 @@ TEST_F(OneChain, RunsAheadToSomeoneWithAnotherProvider) {
 }
 
 TEST_F(OneChain, APersonsPageOfAServiceOrAPolicyHasTheFallbackAndOneRoundAndSaysWhy) {
+  team.slack.users().add({"U5", "Eve"});
   for (const std::string target : {"shop", "checkout"}) {
     team.ir("page " + target + ": cannot pay", "U5");
     team.wait(6min);
