@@ -1,5 +1,6 @@
 // Checks that an unanswered alert rings step 1 at once, and then reaches whoever is responsible
-// now, on each of their contacts, and the fallback. Only the time in which it is owed a ring counts.
+// now, on each of their contacts, and the fallback. Only the time in which it is owed a ring
+// counts.
 #pragma once
 
 #include <map>
