@@ -124,6 +124,60 @@ TEST_P(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
   EXPECT_TRUE(poll_until([&] { return !attentions().contains("keyed"); }));
 }
 
+// Release 0.6.0 lets an acknowledgement outlast flapping, and has no default fallback.
+TEST_P(UpgradeAlerts, AnswersKeepHoldingAndNoPageIsLostWhileTheRulesDiffer) {
+  if (released_number() != 6) GTEST_SKIP() << "this release has other rules";
+  await_convergence(cluster);
+  configure();
+  ASSERT_TRUE(cluster[1].admin().ask("POST", "/apply",
+                                     {{"people", {{"UFALLBACK", {{"operator", true}}}}}}));
+  const auto answer = [&](const std::string& name, const char* text) {
+    const json listed = api(1, "GET", "/alerts");
+    for (const json& alert : listed.at("alerts")) {
+      if (alert.at("title") == name)
+        api(1, "POST", "/alerts/" + alert.value("id", "") + "/commands", {{"text", text}});
+    }
+  };
+  const auto flap = [&](int peer) {
+    report(peer, "keyed", "resolved");
+    report(peer, "keyed");
+  };
+  for (const char* name : {"unanswered", "answered", "held", "keyed"}) report(1, name);
+  for (const char* name : {"answered", "held", "keyed"}) await_message(person(name));
+  answer("answered", "ack");
+  answer("held", "snooze 1h");
+  for (int count = 0; count < 2; ++count) flap(1);
+  answer("keyed", "ack");
+  flap(1);
+  const std::map<std::string, std::string> silent{{"answered", "acknowledged"},
+                                                  {"held", "muted"},
+                                                  {"keyed", "acknowledged"},
+                                                  {"unanswered", "unattended"}};
+  ASSERT_TRUE(poll_until([&] { return attentions() == silent; })) << json(attentions());
+  await_convergence(cluster);
+  std::map<std::string, std::size_t> expected = messages();
+
+  // One alert reaches the first upgraded peer, and another the last released one.
+  upgrade_cluster(GetParam(), [&](int peer) {
+    if (peer == 1) report(1, "running");
+    if (peer == 2) report(3, "closed");
+  });
+  const auto has_both_steps = [&] {
+    const auto now = messages();
+    return now.contains("URUNNING2") && now.contains("UCLOSED2");
+  };
+  ASSERT_TRUE(poll_until(has_both_steps, std::chrono::seconds(60))) << logs_of(cluster);
+  std::map<std::string, std::size_t> received = messages();
+  for (const char* user : {"URUNNING", "URUNNING2", "UCLOSED", "UCLOSED2"})
+    EXPECT_EQ(received.erase(user), 1U) << user;
+  EXPECT_EQ(received, expected);
+  const auto after = attentions();
+  EXPECT_TRUE(std::ranges::includes(after, silent)) << json(after);
+  flap(2);
+  EXPECT_TRUE(poll_until([&] { return messages()["UKEYED"] > expected["UKEYED"]; }));
+}
+
+INSTANTIATE_TEST_SUITE_P(Rolling, UpgradeAlerts, testing::Values(UpgradeRoute::kRolling));
 INSTANTIATE_TEST_SUITE_P(Direct, UpgradeAlerts, direct_routes());
 
 }  // namespace

@@ -42,8 +42,7 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsSchedulesContactsAndPages) {
   EXPECT_EQ(get(2, "/schedules/primary/on-call")["person"], "UANN");
   EXPECT_THAT(get(2, "/people/UANN/contacts").dump(), testing::HasSubstr("ann@example.com"));
   EXPECT_EQ(page_on(2)["state"], "escalating");
-  ASSERT_TRUE(
-      cluster[2].admin().ask("POST", "/api/v1/incidents/" + id + "/commands", {{"text", "ack"}}));
+  ASSERT_TRUE(cluster[2].admin().ask("POST", "/api/v1/people/UANN/commands", {{"text", "ack"}}));
   await_convergence(cluster, {2, 3});
 
   ASSERT_TRUE(cluster[2].stop());
@@ -109,7 +108,7 @@ TEST_P(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
   upgrade_cluster(GetParam(), [&](int peer) { expect_only_new_keys(before, stored_on(peer)); });
   ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << logs_of(cluster);
   EXPECT_EQ(pages_to("UANN"), 1U);
-  api(3, "POST", "/incidents/T1/C1/commands", {{"text", "ack"}});
+  api(3, "POST", "/people/UBOB/commands", {{"text", "ack"}});
   await_convergence(cluster);
   const nlohmann::json pages = api(1, "GET", "/incidents/T1/C1")["pages"];
   ASSERT_EQ(pages.size(), 1U);
