@@ -197,7 +197,7 @@ void Answers::record(const Event& event, const Effect& effect) {
       hold.kind = kHolds.at(verb);
       ledger_.add_hold(target.problem, hold);
     } else if (verb == "unack" || verb == "escalate" || verb == "reassign") {
-      ledger_.end_hold(target.problem, hold.is_sure, verb != "unack", now);
+      ledger_.end_hold(target.problem, event.with, hold.is_sure, now);
     }
   }
   if (verb != "reopen" || effect.incident.empty()) return;

@@ -18,7 +18,7 @@ constexpr PromiseInfo kPromises[] = {
     {Promise::kQuietAlertDoesNotRing, "quiet-alert-does-not-ring",
      "An alert that is not urgent, or that an entry silences, rings nobody."},
     {Promise::kAbsentAreSpared, "absent-are-spared",
-     "Someone who is away is not on call, and is rung only if nobody else can be."},
+     "Someone who is away is not on call, and is rung only if nobody is left in the chain."},
     {Promise::kDutyWasListed, "duty-was-listed",
      "Whoever is rung had that duty in their list beforehand."},
     {Promise::kChangeOfDutyIsTold, "change-of-duty-is-told",

@@ -30,9 +30,9 @@ void DutyChecker::read_list(const std::string& name, const std::string& id) {
   for (const nlohmann::json& one : slack::child(body, "duties")) {
     const std::string kind = slack::string_at(one, "kind");
     const bool is_step = kind == "step";
-    read.push_back(
-        {slack::string_at(one, is_step ? "policy" : "schedule") + (kind == "backup" ? kNextOf : ""),
-         is_step, parse_instant(one.at("start")).value(), parse_instant(one.at("end")).value()});
+    const std::string entry = slack::string_at(one, is_step ? "policy" : "schedule");
+    read.push_back({entry.empty() ? kOperators : entry + (kind == "backup" ? kNextOf : ""), is_step,
+                    parse_instant(one.at("start")).value(), parse_instant(one.at("end")).value()});
   }
   const bool is_first = !lists_.contains(name);
   List& known = lists_[name];
@@ -110,8 +110,8 @@ bool DutyChecker::had_duty(const std::string& name, const std::set<std::string>&
          });
 }
 
-// Whether a schedule shows the person, or one of the chains has nobody else who is sure to be
-// reached.
+// Whether a schedule shows the person, or the rest of one of the chains has nobody else who is sure
+// to be reached. The API does not say whom a schedule would show without absences.
 bool DutyChecker::is_needed(const std::string& name, const std::set<std::string>& policies) const {
   const auto has_other = [&](const std::string& policy) {
     return std::ranges::any_of(rota_.present_in(policy), [&](const std::string& other) {
@@ -122,8 +122,13 @@ bool DutyChecker::is_needed(const std::string& name, const std::set<std::string>
     return rota_.present_in(policy).contains(name);
   };
   const std::string& fallback = ledger_.intent.fallback;
-  return shows(fallback) || std::ranges::any_of(policies, shows) ||
-         (!has_other(fallback) && (policies.empty() || !std::ranges::all_of(policies, has_other)));
+  const auto may_name = [&](const Step& step) {
+    return !step.schedules.empty() || std::ranges::contains(step.responders, name);
+  };
+  if (shows(fallback) || std::ranges::any_of(policies, shows)) return true;
+  const Policy* last = ledger_.staff.policy(fallback);
+  return !has_other(fallback) && ((last != nullptr && std::ranges::any_of(last->steps, may_name)) ||
+                                  !std::ranges::all_of(policies, has_other));
 }
 
 void DutyChecker::check_schedules() {

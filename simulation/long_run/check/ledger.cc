@@ -15,6 +15,7 @@ namespace {
 constexpr std::size_t kHoldsKept = 20;
 constexpr std::chrono::hours kEventRecursAfter{3};
 constexpr std::chrono::days kFailsAnewAfter{2};
+constexpr std::chrono::minutes kMemberIsRecentFor{30};
 
 const nlohmann::json& heartbeat_in(const nlohmann::json& file, const std::string& name) {
   return slack::child(slack::child(file, "heartbeats"), name);
@@ -70,7 +71,7 @@ void begin_series(AlertFacts& alert) {
   alert.policies.clear();
   alert.possible_policies.clear();
   alert.holders.clear();
-  alert.is_steered = alert.was_ever_urgent = false;
+  alert.is_steered = alert.is_passed_on = alert.was_ever_urgent = false;
 }
 
 }  // namespace
@@ -206,7 +207,14 @@ void Ledger::join_group(const std::string& problem, Time at) {
       continue;
     alert.chain_since = std::min(alert.chain_since, other.chain_since);
     alert.is_steered |= other.is_steered;
+    alert.is_passed_on |= other.is_passed_on;
     alert.holders.insert(other.holders.begin(), other.holders.end());
+    // A recent member that returns need not end the group's snooze.
+    for (const Hold& hold : other.holds) {
+      if (!hold.acknowledges() && at <= alert.ended_at + kMemberIsRecentFor &&
+          !std::ranges::contains(alert.holds, hold.at, &Hold::at))
+        alert.holds.push_back(hold);
+    }
     doubt_holds(alert, at);
     doubt_holds(other, at);
   }
@@ -341,7 +349,7 @@ void Ledger::add_hold(const std::string& problem, Hold hold) {
   if (decides) {
     std::erase_if(alert.holds, std::mem_fn(&Hold::is_about_firing));
     alert.chain_since = alert.first_step_since = hold.at;
-    alert.is_steered = false;
+    alert.is_steered = alert.is_passed_on;
   }
   doubt_holds(alert, hold.at);
   if (decides && !hold.acknowledges()) alert.former_holder = hold.who;
@@ -349,7 +357,7 @@ void Ledger::add_hold(const std::string& problem, Hold hold) {
   if (hold.kind == Hold::Kind::kClosure) {
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
-  if (alert.holds.size() == kHoldsKept) alert.holds.erase(alert.holds.begin());
+  if (alert.holds.size() >= kHoldsKept) alert.holds.erase(alert.holds.begin());
   hold.worked_at = hold.at;
   hold.had_timeout = std::ranges::all_of(alert.policies, [&](const std::string& name) {
     return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;
@@ -357,11 +365,13 @@ void Ledger::add_hold(const std::string& problem, Hold hold) {
   alert.holds.push_back(std::move(hold));
 }
 
-void Ledger::end_hold(const std::string& problem, bool is_sure, bool steers, Time at) {
+void Ledger::end_hold(const std::string& problem, const std::string& command, bool is_sure,
+                      Time at) {
   AlertFacts& alert = known.alerts.at(problem);
   if (is_sure && alert.policies.size() <= 1) alert.holds.clear();
   doubt_holds(alert, at);
-  alert.is_steered |= steers;
+  alert.is_passed_on |= command != "unack" && command != "escalate";
+  alert.is_steered |= command != "unack";
 }
 
 void Ledger::rename(const std::string& from, const std::string& to) {

@@ -108,7 +108,8 @@ struct AlertFacts {
   std::string former_holder{};       // Who must ring with step 1.
   std::set<std::string> holders{};   // Who may, because of a snooze or a rise in this series.
   std::set<std::string> policies{};  // All that it has had in this series.
-  bool is_steered = false;           // Someone has escalated it, or passed it on.
+  bool is_passed_on = false;         // In this series.
+  bool is_steered = false;           // It was passed on, or escalated since its last hold.
   Time touched_at = kLongAgo;        // By a person's answer, a return or a change of severity.
   std::vector<Hold> holds{};         // The oldest first.
 
@@ -173,7 +174,7 @@ class Ledger {
                                         std::vector<std::string> named);
   void add_hold(const std::string& problem, Hold hold);
   // For `unack`, `escalate` and `reassign`. `is_sure` if the command has applied to the alert.
-  void end_hold(const std::string& problem, bool is_sure, bool steers, Time at);
+  void end_hold(const std::string& problem, const std::string& command, bool is_sure, Time at);
 
   // --- Operators ---
 
