@@ -53,8 +53,10 @@ TEST(KnownSequences, AnAcknowledgementDoesNotReturnWithItsSeverity) {
   std::vector<Sequence> sequences;
   for (const Severity lower : {kUnknown, kError}) {
     for (const Verb verb : {kEscalate, kEscalateToDatabase, kSnooze}) {
-      sequences.push_back({is(kCritical), does("ann", kAck), is(lower), does("ann", verb),
-                           is(kCritical), after(kNextStep)});
+      sequences.push_back(
+          {is(kCritical), does("ann", kAck), is(lower), does("ann", verb), is(kCritical)});
+      // The rules do not say whether a known word after an unknown one restarts the step's wait.
+      if (lower == kError) sequences.back().push_back(after(kNextStep));
     }
   }
   expect_rules_hold({}, sequences);

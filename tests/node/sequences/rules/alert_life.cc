@@ -31,9 +31,9 @@ std::string words_that_count(const std::string& text) {
 
 // --- Rule 1: an urgent alert follows one chain, which repeats hourly. Others only notify. ---
 
-void AlertLife::begin_chain(World& world, const Places& before) {
+void AlertLife::begin_chain(World& world) {
   Round& round = round_.emplace(alert_, steps_of(policy_), fallback_of(world.setup));
-  round.put_next(before);
+  if (is_passed_on_) round.put_next(steps_of("database"));
   round.begin_next_step(world);
   rung_for_ = severity_;
   const Person former = std::exchange(former_holder_, "");
@@ -53,6 +53,7 @@ void AlertLife::run(World& world) {
   // A policy that has reached nobody begins again as soon as it has someone.
   if (round_.value().has_found_someone(world)) begin_chain(world);
   round_.value().run(world);
+  is_passed_on_ = round_.value().is_passed_on();
   // A fallback has not rung for a higher severity that the alert has had before.
   if (round_.value().ran_out_at() == world.now) rung_for_ = severity_;
   if (world.now < repeat_at()) return;
@@ -103,7 +104,8 @@ bool AlertLife::answer(World& world, const Event& event) {
       return true;
     case Verb::kReassignToDatabase:
       hold_.reset();
-      begin_chain(world, steps_of("database"));
+      is_passed_on_ = true;
+      begin_chain(world);
       return true;
     default:
       return escalate(world, event);
@@ -136,6 +138,7 @@ bool AlertLife::escalate(World& world, const Event& event) {
   rung_for_ = severity_;
   if (event.verb == Verb::kEscalateToDatabase) {
     if (round_->has_place_for(world, "mei")) return false;
+    is_passed_on_ = true;
     round_->put_next(steps_of("database"));
   }
   if (round_->next_person(world) == event.who) world.follow(8);
@@ -191,6 +194,7 @@ void AlertLife::rise(World& world, Severity before) {
     end_hold(world, true);
   } else if (!was_urgent && is_late) {  // Rule 6: a new firing has no answer.
     hold_.reset();
+    is_passed_on_ = false;
     begin_chain(world);
   } else if (is_snoozed()) {
     if (severity_ > hold_.value().severity) end_hold(world, hold_.value().verb == Verb::kSnooze);
@@ -265,7 +269,8 @@ void AlertLife::add_thresholds(const Setup& setup, Thresholds& thresholds) const
 }
 
 std::string AlertLife::state() const {
-  std::string text = crdt::concat(word_of(severity_), word_of(rung_for_), former_holder_, words_);
+  std::string text = crdt::concat(word_of(severity_), word_of(rung_for_), former_holder_, words_,
+                                  is_passed_on_ ? "passed" : "");
   if (hold_)
     text += crdt::concat(command_of({hold_->verb}), hold_->holder, word_of(hold_->severity));
   return round_ ? text + round_->state() : text;

@@ -52,7 +52,7 @@ class AlertLife {
 
   [[nodiscard]] Time repeat_at() const;
 
-  void begin_chain(World& world, const Places& before = {});
+  void begin_chain(World& world);
   void hold(World& world, const Event& event);
   bool escalate(World& world, const Event& event);
   void end_hold(World& world, bool rings_holder);
@@ -70,7 +70,8 @@ class AlertLife {
   std::optional<Hold> hold_;
   Person former_holder_;  // Of a hold that ended while nothing could ring. They may ring.
 
-  Time late_at_{-1};  // From then on, a return is a new firing.
+  bool is_passed_on_ = false;  // Until the steps of `database` have run out (rule 4).
+  Time late_at_{-1};           // From then on, a return is a new firing.
   Time pause_ends_at_ = kNever;
   Time may_change_at_{-1};
   std::string words_;  // Those that the holder saw.

@@ -75,12 +75,14 @@ bool Model::report(const Event& event) {
   });
 }
 
-// Rule 4 across a partition. The later answer decides, and does what it did where its author gave
-// it. If it changed nothing there, it still undoes the earlier one.
+// Rule 4 across a partition. The later answer decides. One that rings does what it did where its
+// author gave it. If it changed nothing there, it still undoes the earlier one.
 bool Model::answer_alert(const Event& event) {
   if (!is_cut()) return lives_[0].answer(world_, event);
   AlertLife seen = at_cut_[0];
-  if (seen.answer(world_, event)) {
+  const bool holds =
+      event.verb == Verb::kAck || event.verb == Verb::kSnooze || event.verb == Verb::kCancel;
+  if (!holds && seen.answer(world_, event)) {
     lives_[0] = seen;
   } else {
     lives_[0].answer(world_, event);

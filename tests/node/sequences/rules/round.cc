@@ -58,8 +58,11 @@ void Round::ring_for_step(World& world, const Person& person) {
 
 // Rule 6. The steps that run now are those of the policy, or of whom the alert was passed to.
 void Round::ring_first_step(World& world) {
-  const bool is_passed_on = std::ranges::contains(passed_to_, places_[people_.size() - 1]);
-  ring(world, person_in(world, is_passed_on ? passed_to_.front() : first_place_));
+  ring(world, person_in(world, is_passed_on() ? passed_to_.front() : first_place_));
+}
+
+bool Round::is_passed_on() const {
+  return std::ranges::contains(passed_to_, places_[people_.size() - 1]);
 }
 
 bool Round::has_found_someone(const World& world) const {

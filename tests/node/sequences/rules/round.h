@@ -37,6 +37,8 @@ class Round {
   [[nodiscard]] bool has_next_step() const { return people_.size() < places_.size(); }
   // Whether the steps before the fallback had nobody, and now have someone.
   [[nodiscard]] bool has_found_someone(const World& world) const;
+  // Whether the latest step is one from put_next().
+  [[nodiscard]] bool is_passed_on() const;
   [[nodiscard]] bool is_over() const { return next_at_ == kNever; }
   // When the steps before the fallback ended, or kNever.
   [[nodiscard]] Time ran_out_at() const { return ran_out_at_; }
