@@ -84,6 +84,9 @@ void Forecaster::read_routes(const ApplyPreview& values, oncall::OnCallSetup& se
 }
 
 void Forecaster::read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted) {
+  if (config_.safeguards.fallback_target() == oncall::kOperatorsTarget)
+    targets_[oncall::kOperatorsTarget] =
+        target_of(setup.policy_for(oncall::kOperatorsTarget).value(), setup);
   for (const std::string_view family : oncall::kTargetKeys) {
     for (const std::string& name : setup.names(family)) {
       if (targets_.contains(name) || !is_wanted(name)) continue;

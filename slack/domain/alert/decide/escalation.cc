@@ -32,6 +32,9 @@ class Escalation {
       keep_round(KeptPage::Use::kAnswers);
       return alert_.silence({Silence::Reason::kStale});
     }
+    if (has_run_out(chain_.last) && !chain_.last->handed_to.empty() &&
+        crdt::injected(crdt::Bug::kHandoverIsFinal))
+      return;
     MaintenanceState maintenance = maintenance_of(alert_, chain_);
     ended_windows_ = std::move(maintenance.ended_windows);
     if (maintenance.hold) return hold(*maintenance.hold, maintenance.by);
@@ -110,7 +113,6 @@ class Escalation {
     const PageEntry& last = *chain_.last;
     PageNeed need = chain_.round;
     need.step = last.next_step;
-    if (!last.handed_to.empty() && crdt::injected(crdt::Bug::kHandoverIsFinal)) return std::nullopt;
     if (!last.handed_to.empty() && (need.step == 0 || has_step(alert_, need))) {
       need.is_requested = true;
       if (need.step > 0) remember_tried(*last_, need);

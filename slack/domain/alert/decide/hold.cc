@@ -190,8 +190,14 @@ std::string former_holder(const AlertCase& alert, const RecordedAnswer& ended) {
   const bool has_risen =
       seen.reported > record.end.at &&
       (seen.reported < record.pattern().rose_at || !alert.is_severity_covered(seen));
-  const bool rings = ended.given.kind == Answer::Kind::kSnooze ? record.is_this_episode(seen)
-                                                               : ended.acknowledges() && has_risen;
+  AlertCase unrisen{record, alert.routing, alert.around};
+  const auto would_hold = [&] {
+    const auto silence = silence_of_acknowledgement(unrisen, ended, ended.policy.value_or(""));
+    return silence && silence->reason == Silence::Reason::kAcknowledged;
+  };
+  const bool rings = ended.given.kind == Answer::Kind::kSnooze
+                         ? record.is_this_episode(seen)
+                         : ended.acknowledges() && has_risen && would_hold();
   return rings && PersonId(ended.given.by).is_person() &&
                  !crdt::injected(crdt::Bug::kFormerHolderNotRung)
              ? ended.given.by

@@ -5,6 +5,7 @@
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/model/audience.h"
@@ -207,7 +208,7 @@ std::string hold_returned_alerts(const OnCallScope& call, const std::vector<Page
     Window window{.id = {}, .start = now, .end = now + kReturnedAlertHold};
     window.comment = "It kept coming back.";
     for (const auto& [label, value] : details.window_labels()) {
-      if (!value.empty()) window.match[label].push_back(value);
+      if (!value.empty()) window.match[label].push_back(to_lower(value));
     }
     if (!details.last_service.empty()) window.services = {details.last_service};
     const auto started = start_window(call, window, pages.front().page, record.key);

@@ -99,6 +99,7 @@ TEST_F(SourceKinds, AnEditThatMakesAStaleAlertUrgentWaitsForItsNextReport) {
   answer();
   pass_to(team.now() + std::chrono::days(20));
   EXPECT_EQ(reason("Backup"), "stale");
+  static_cast<void>(team.news());  // The list of stale alerts.
   team.apply({{"services", {{"shop", {{"policy", "checkout"}, {"urgent", {"1", "2", "3"}}}}}}});
   team.wait(5s);
   EXPECT_EQ(reason("Backup"), "stale");
