@@ -2,7 +2,6 @@
 
 #include <array>
 
-#include "crdt/base/check.h"
 #include "tests/support/case_count.h"
 
 namespace tests::sequences {
@@ -118,12 +117,14 @@ Alphabet persons_pages() {
   return alphabet;
 }
 
-// Adds the wait for whatever is due next.
+// Adds the wait for whatever is due next. Returns an empty sequence if an event does not apply.
 Sequence with_next_wait(Sequence sequence) {
   Model model({.peers = 2});
-  for (const Event& event : sequence) CHECK(model.apply(event));
+  for (const Event& event : sequence) {
+    if (!model.apply(event)) return {};
+  }
   const std::string attention = model.statuses_of(kDisk).front().attention;
-  if (attention != "acknowledged")
+  if (attention != "acknowledged" && !kIsSanitized)
     sequence.push_back(after(attention == "muted" ? kEndOfHold : kNextStep));
   return sequence;
 }
@@ -173,7 +174,7 @@ std::vector<Sequence> crossing_answers() {
           sequence.emplace_back(does("ann", first)).peer = peer;
           sequence.emplace_back(does("bob", second)).peer = 1 - peer;
           sequence.push_back({kHeal});
-          sequences.push_back(kIsSanitized ? sequence : with_next_wait(sequence));
+          sequences.push_back(with_next_wait(sequence));
         }
       }
     }

@@ -76,16 +76,23 @@ bool Model::report(const Event& event) {
 }
 
 // Rule 4 across a partition. The later answer decides. One that rings does what it did where its
-// author gave it. If it changed nothing there, it still undoes the earlier one.
+// author gave it. An `unack` that changed nothing there still ends a hold, and a repeated `ack`
+// still undoes a snooze or an `unack`.
 bool Model::answer_alert(const Event& event) {
   if (!is_cut()) return lives_[0].answer(world_, event);
+  const auto is_snooze = [](Verb verb) { return verb == Verb::kSnooze || verb == Verb::kCancel; };
+  const Verb earlier = std::exchange(crossed_, event.verb);
   AlertLife seen = at_cut_[0];
-  const bool holds =
-      event.verb == Verb::kAck || event.verb == Verb::kSnooze || event.verb == Verb::kCancel;
-  if (!holds && seen.answer(world_, event)) {
+  const bool has_effect = seen.answer(world_, event);
+  if (event.verb == Verb::kAck || is_snooze(event.verb)) {
+    if (has_effect || is_snooze(earlier) || earlier == Verb::kUnack)
+      lives_[0].answer(world_, event);
+  } else if (has_effect) {
     lives_[0] = seen;
-  } else {
+  } else if (event.verb == Verb::kUnack) {
     lives_[0].answer(world_, event);
+  } else {
+    return false;
   }
   return true;
 }
@@ -105,6 +112,8 @@ bool Model::answer_own_pages(const Event& event) {
   }
   if (own.empty()) return is_in_incident && answer_for_others(event);
 
+  // If nothing rings in an incident, an `ack` there can also take over from a colleague.
+  if (is_in_incident && ringing_in_incident().empty()) return false;
   for (AlertLife* life : own) {
     if (event.verb == Verb::kAck && life->is_acknowledged_by(event.who)) continue;
     if (!life->rings() || !life->answer(world_, event)) return false;
@@ -134,12 +143,17 @@ bool Model::work(const Event& event) {
 
 // --- Rule 9: answering for others. ---
 
-// A colleague or a script can acknowledge or snooze if exactly one policy is ringing.
-bool Model::answer_for_others(const Event& event) {
+std::vector<AlertLife*> Model::ringing_in_incident() {
   std::vector<AlertLife*> ringing;
   for (AlertLife& life : lives_) {
     if (life.alert() == kDisk && life.rings()) ringing.push_back(&life);
   }
+  return ringing;
+}
+
+// A colleague or a script can acknowledge or snooze if exactly one policy is ringing.
+bool Model::answer_for_others(const Event& event) {
+  const std::vector<AlertLife*> ringing = ringing_in_incident();
   if (ringing.empty() || (event.verb != Verb::kAck && event.verb != Verb::kSnooze)) return false;
   if (ringing.size() == 1 && !ringing[0]->answer(world_, event)) return false;
   world_.follow(9);
@@ -151,9 +165,7 @@ bool Model::resolve(const Event& event) {
   if (!std::exchange(has_incident_, false)) return false;
   world_.follow(9);
   const bool is_confirmed = event.verb == Verb::kResolveAndConfirm && !world_.setup.has_storm;
-  const bool goes_on = !is_confirmed && std::ranges::any_of(lives_, [](const AlertLife& life) {
-    return life.alert() == kDisk && life.rings();
-  });
+  const bool goes_on = !is_confirmed && !ringing_in_incident().empty();
   for (AlertLife& life : lives_) {
     if (life.alert() == kDisk && !goes_on) life.close();
   }

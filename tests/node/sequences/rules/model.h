@@ -41,6 +41,7 @@ class Model {
   [[nodiscard]] bool work(const Event& event);
   [[nodiscard]] bool resolve(const Event& event);
   [[nodiscard]] bool wait(const Event& event);
+  [[nodiscard]] std::vector<AlertLife*> ringing_in_incident();
   void list_what_rings(const Person& person, bool only_in_incident);
   void run();
   void pass_until(Time time);
@@ -50,6 +51,7 @@ class Model {
   World world_;
   std::vector<AlertLife> lives_;   // The first is that of Disk for `shop`.
   std::vector<AlertLife> at_cut_;  // What each peer knew when they were cut apart.
+  Verb crossed_ = Verb::kCut;      // The latest answer since then.
   std::optional<PersonsPage> page_;
   bool has_incident_ = false;  // Disk is in an open one.
   std::set<Person> workers_;   // Those who have worked in it.
