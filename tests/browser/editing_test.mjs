@@ -196,7 +196,7 @@ test("with 40 tasks, the status, its form and Acknowledge need no scrolling", as
     assert.deepEqual(await user.accessibilityFindings(), []);
     await user.page.close();
   }
-  await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
+  await demo.api(1, "POST", `${path}/commands`, { text: "cancel page" });
   await demo.type("slack up");
 });
 

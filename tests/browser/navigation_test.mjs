@@ -69,8 +69,8 @@ async function fewTabs() {
 async function duties() {
   const day = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
   await rack.api("POST", "/people/maria/away", {
-    start: day(8),
-    end: day(9),
+    start: day(1),
+    end: day(1),
   });
   await rack.api("POST", "/people/priya/away", { start: day(2), end: day(3) });
   await tab.go("/");

@@ -194,7 +194,7 @@ test("a hidden tab announces a new incident and a page", async () => {
   ]);
   await tab.role("status").getByRole("link", { name: "Cache is cold" }).click();
   await tab.role("button", "Acknowledge").waitFor({ state: "attached" });
-  await demo.api(1, "POST", `${next}/commands`, { text: "ack" });
+  await demo.api(1, "POST", `${next}/commands`, { text: "cancel page" });
   await hasTitle("Cache is cold · Muster");
 });
 

@@ -5,3 +5,4 @@ schedules:
       - {start: 2026-01-05, end: 2026-02-02, period: 1 week, participants: [olga]}
 services:
   db: {policy: database}
+safeguards: {fallback: never}

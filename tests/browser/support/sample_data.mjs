@@ -66,7 +66,7 @@ async function fillHistory(demo) {
     const path = await demo.fire({ alertname, service: `db-${i}`, severity: "warning" }, {});
     await demo.api(1, "POST", `${path}/commands`, { text: `page ${policyOf(USERS[i % 3])}` });
     await demo.type("sleep 2"); // Gives the pages a time to acknowledge that is not zero.
-    await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
+    await demo.api(1, "POST", `/people/${USERS[i % 3]}/commands`, { text: "ack" });
     await demo.api(1, "PATCH", path, { phase: "resolved" });
   }
 }

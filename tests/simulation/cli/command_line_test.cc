@@ -269,7 +269,7 @@ TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
   EXPECT_EQ(failed.code, kInvalid);
   EXPECT_THAT(failed.output, HasSubstr("  mute-ends: Disk is broken"));
   EXPECT_EQ(ran({"--story", story, "--inject", "snooze-never-ends", "--except",
-                 "mute-ends,reason-is-true"})
+                 "mute-ends,reason-is-true,chain-begins-again"})
                 .code,
             kValid);
 #endif

@@ -92,7 +92,7 @@ options nodes=3 pages=1 length_us=20000000
 0:15.000000 paging fire name=p2 to=b team=db
 0:16.000000 paging fire name=p3 to=c team=other
 )plan");
-  EXPECT_EQ(paged_for(report, "p1 on host1", 60s), "U1 U4 U9 U2");
+  EXPECT_EQ(paged_for(report, "p1 on host1", 60s), "U1 U4 U9 U2 U2");  // At 0:50, and in round 2.
   EXPECT_EQ(paged_for(report, "p2 on host1", 38s), "U9 U6 U6");
   EXPECT_EQ(paged_for(report, "p3 on host1", 1h), "");
   EXPECT_EQ(report.coverage.count(Check::kDuePageIsSent).excused, 0U);

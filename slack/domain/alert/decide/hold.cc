@@ -18,7 +18,10 @@ bool is_about_firing(const AlertRecord& record, const RecordedAnswer& answer) {
   if (answer.acknowledges() && !crdt::injected(crdt::Bug::kAcknowledgementOutlivesResolution))
     return record.is_this_firing(seen) && (seen.is_quiet || seen.reported >= pattern.calmed_at);
   if (record.is_this_firing(seen)) return true;
-  if (seen.reported < pattern.widened || crdt::injected(crdt::Bug::kSnoozeEndsWithFlap))
+  // A closure of its incident is the later answer.
+  const Closure* closure = record.overruled_closure();
+  if (seen.reported < pattern.widened || (closure != nullptr && answer.given.at < closure->at) ||
+      crdt::injected(crdt::Bug::kSnoozeEndsWithFlap))
     return false;
   return record.is_this_episode(seen) || answer.given.kind == Answer::Kind::kCancel ||
          (answer.given.mutes() && crdt::injected(crdt::Bug::kSnoozeCoversLaterFiring));

@@ -104,6 +104,8 @@ void AlertPager::start_page_for(const Home& id, const Batch& batch, const Survey
                                 OnCallSetup& setup) {
   const alerts::PageNeed& need = batch.need;
   std::string cause = "page " + need.target + ' ' + need.policy;
+  // Two peers can have different answers, which ask for different steps.
+  if (need.follows != crdt::WallTime()) cause += pack(need.follows);
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
     // The starts tell the firings apart whose record has expired in between.
