@@ -19,12 +19,12 @@ auto order_of(const RecordedAnswer& one) {
                     one.renewed_at, !one.policy, one.number, one.given.kind);
 }
 
-auto identity_of(const RecordedAnswer& one) {
+auto name_parts_of(const RecordedAnswer& one) {
   return std::tie(one.number, one.given.kind, one.given.by, one.policy);
 }
 
 auto find_same(RecordedAnswers& answers, const RecordedAnswer& answer) {
-  return std::ranges::find(answers, identity_of(answer), identity_of);
+  return std::ranges::find(answers, name_parts_of(answer), name_parts_of);
 }
 
 void for_each_answer(const crdt::Document& document, const auto& visit) {
