@@ -269,7 +269,7 @@ TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
   EXPECT_EQ(failed.code, kInvalid);
   EXPECT_THAT(failed.output, HasSubstr("  mute-ends: Disk is broken"));
   EXPECT_EQ(ran({"--story", story, "--inject", "snooze-never-ends", "--except",
-                 "mute-ends,reason-is-true,chain-begins-again"})
+                 "mute-ends,reason-is-true,chain-begins-again,escalation-reaches-everyone"})
                 .code,
             kValid);
 #endif
