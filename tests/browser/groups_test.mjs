@@ -148,6 +148,7 @@ async function largeGroup() {
 
 async function stillRinging() {
   await rack.send("CacheCold", 1, { summary: "The cache is cold" });
+  await shows("The cache is cold", "Paging you"); // Alerts that arrive together share a page.
   await rack.send("CertOld", 1, { summary: "A certificate expires" });
   await shows("A certificate expires", "Paging you");
   await press("The cache is cold", "Acknowledge");
