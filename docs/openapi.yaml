@@ -3182,7 +3182,9 @@ components:
                     name: {type: string}
                     by: {$ref: '#/components/schemas/Strings'}
         round_seconds: {type: integer}
-        fallback: {type: [string, 'null']}
+        fallback:
+          type: [string, 'null']
+          description: Who is paged after the policy. By default it is `Operators`.
     Service:
       type: object
       required: [name, policy, url, may_test, latest_delivery, test]
@@ -3668,7 +3670,8 @@ components:
     Alert:
       type: object
       required: [id, title, state, attention, attention_by, attention_until, incident, severity,
-                 service, silence, urgent, paged, started_at, reported_at, resolved_at]
+                 service, silence, urgent, paged, started_at, reported_at, resolved_at,
+                 distinct_title]
       properties:
         id: {type: string}
         title: {type: string}
@@ -3678,6 +3681,9 @@ components:
           description: Equal for the alerts of a group that page the same policies as urgently.
           type: string
         page: {type: [string, 'null'], description: Equal for alerts that share their latest page.}
+        distinct_title:
+          description: The title, with the labels that tell it from other firing alerts of that title.
+          type: string
         page_title:
           description: The title of its waiting page. Only for one alert, and with `mine=pages`.
           type: [string, 'null']

@@ -12,7 +12,6 @@
 #include "slack/features/history/feature.h"
 #include "slack/features/models/feature.h"
 #include "slack/features/paging/feature.h"
-#include "slack/features/paging/front/answers.h"
 #include "slack/features/sign_on/feature.h"
 #include "slack/features/status/feature.h"
 #include "slack/features/tickets/feature.h"
@@ -93,7 +92,7 @@ Features make_features(const AppSettings& settings) {
   webhooks::add_features(features, settings.of<WebhookEndpoints>());
   features.push_back(paging::make_feature(pages, paging_health));
   features.push_back(history::make_feature(pages));
-  features.push_back(direct_pages::make_feature(paging::answer_as));
+  features.push_back(direct_pages::make_feature(pages));
   alert_messages::add_features(features, std::move(open_incidents), pages);
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());

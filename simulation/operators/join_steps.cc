@@ -121,9 +121,12 @@ void JoinSteps::refused(std::size_t step, const std::string& why) {
   Join& state = joins_[step];
   state.interruption = why;
   const auto mentions = [&](std::string_view words) { return why.contains(words); };
-  // The previous node's removal was lost with a disk. The step repeats the removal and does not
-  // join.
-  state.removes_previous_node = run_.steps.expedited() && mentions(gossip::kNameTaken);
+  // The previous node's removal was lost with a disk, or the token that has admitted this one has
+  // lost its key. The step removes that node and does not join.
+  state.has_void_token |= mentions("operator key that signed this token was replaced");
+  state.removes_previous_node =
+      run_.steps.expedited() &&
+      (mentions(gossip::kNameTaken) || (state.has_void_token && mentions(gossip::kAlreadyMember)));
   if (state.removes_previous_node)
     return state_steps_.change_state(step, gossip::RosterState::kRemoved);
   if (mentions(gossip::kAlreadyMember)) {

@@ -39,6 +39,7 @@ class JoinSteps {
     std::vector<gossip::Token> tokens;
     std::size_t next_token = 0;
     std::string interruption;
+    bool has_void_token = false;
     bool removes_previous_node = false;  // The join first removes the node that has its name.
     std::optional<gossip::Member> erased_node;  // Set until a peer has accepted its removal.
   };

@@ -71,8 +71,12 @@ AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const Pagi
   summary_closes_ = ledger.attempts_of(PagingAction::kCloseSummary);
   reopenings_ = ledger.attempts_of(PagingAction::kReopen, name);
   for (const PagingAttempt& attempt : ledger.attempts) {
-    if (attempt.sent != Time::max() && attempt.title == alert.title)
-      (moves_alert(attempt.step.action) ? moves_ : commands_).push_back(&attempt);
+    if (attempt.sent == Time::max() || attempt.title != alert.title) continue;
+    if (moves_alert(attempt.step.action)) {
+      moves_.push_back(&attempt);
+    } else if (part != "net") {  // A command names the other policy.
+      commands_.push_back(&attempt);
+    }
   }
   for (const PagingAttempt* answer : ledger.attempts_of(PagingAction::kAnswer)) {
     const PageMessage& message = ledger.messages[answer->target];
@@ -202,6 +206,7 @@ bool AlertStory::is_replaced(const PagingAttempt& answer, const PagingMoment& mo
 
 const PagingAttempt* AlertStory::last_command(const PagingMoment& moment, NodeIndex peer,
                                               Time until) const {
+  if (team() == "both") return nullptr;  // It covers only one of the policies.
   const auto found = std::ranges::find_if(commands_, [&](const PagingAttempt* command) {
     return moment.is_sure(peer, *command) && follows_all(*command, commands_, until) &&
            follows_all(*command, answers_, until);
@@ -335,11 +340,13 @@ const PagingAttempt* AlertStory::sure_handover(const PagingMoment& moment, NodeI
   return holds ? last : nullptr;
 }
 
-// It covers a return, up to the severity that its peer had.
+// It covers a return, up to the severity that its peer had. A later closure replaces it.
 const PagingAttempt* AlertStory::sure_snooze(const PagingMoment& moment, NodeIndex peer,
                                              Time until) const {
   const PagingAttempt* last = last_command(moment, peer, until);
-  if (last == nullptr || last->step.action != PagingAction::kSnooze) return nullptr;
+  if (last == nullptr || last->step.action != PagingAction::kSnooze ||
+      !follows_all(*last, closes_, until) || !follows_all(*last, summary_closes_, until))
+    return nullptr;
   const bool is_always_critical = std::ranges::all_of(reports_, [&](const PagingAttempt* report) {
     return report->step.critical || alert_.first.action == PagingAction::kFire;
   });

@@ -202,6 +202,13 @@ AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep&
     return AdminClient::Question{
         "POST", "/api/v1/alerts/" + target + "/commands", {{"text", text}}};
   };
+  // A token must say which of two policies it answers for.
+  const auto answer = [&](const std::string& text) {
+    const bool has_two = std::ranges::any_of(alerts, [&](const auto& one) {
+      return one.second.first.name == step.name && one.second.first.team == "both";
+    });
+    return command(has_two ? text + " for team" : text);
+  };
   switch (step.action) {
     case PagingAction::kFire:
     case PagingAction::kClear:
@@ -214,13 +221,13 @@ AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep&
     case PagingAction::kAnswer:
       return {"POST", target, nullptr};
     case PagingAction::kSnooze:
-      return command("snooze " + whole_seconds_text(step.lasts));
+      return answer("snooze page " + whole_seconds_text(step.lasts));
     case PagingAction::kEscalate:
-      return command("escalate");
+      return answer("escalate");
     case PagingAction::kReassign:
-      return command("reassign twice");
+      return answer("reassign twice");
     case PagingAction::kUnack:
-      return command("unack");
+      return answer("unack");
     case PagingAction::kDeclare:
       return command("declare");
     case PagingAction::kAttach:

@@ -52,9 +52,6 @@ std::optional<PagingSenders::Target> PagingSenders::target_of(const PagingStep& 
     if (!message.delivered || (!step.person.empty() && message.person != step.person)) continue;
     for (const auto& [title, ids] : message.alerts) {
       if (title.substr(0, title.find(' ')) != step.name) continue;
-      // A token would have to say which policy it means. People answer these through their links.
-      if (is_command && !moves_alert(step.action) && alerts_.at(title).first.team == "both")
-        return std::nullopt;
       return is_command ? Target{*ids.begin(), index, title} : Target{message.link, index};
     }
   }

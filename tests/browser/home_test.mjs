@@ -104,7 +104,7 @@ test("the command line shows shifts, and answers an alert by the start of its id
   const [, id] = await until("its page", async () =>
     (await command("alerts", "list")).match(/(\w+) .* Queue is stuck +escalating, paged Ann Lee/),
   );
-  await command("alerts", "snooze", id, "1h");
+  await command("alerts", "snooze", id, "1h", "--for", "ann");
   assert.match(await command("alerts", "show", id), /status +snoozed .* until/);
   assert.equal(JSON.parse(await command("alerts", "ack", id, "--json")).changed, true);
   await command("alerts", "close", id.toUpperCase());

@@ -146,7 +146,10 @@ TEST_P(UpgradeAlerts, AnswersKeepHoldingAndNoPageIsLostWhileTheRulesDiffer) {
   for (const char* name : {"answered", "held", "keyed"}) await_message(person(name));
   answer("answered", "ack");
   answer("held", "snooze 1h");
-  for (int count = 0; count < 2; ++count) flap(1);
+  for (const std::size_t count : {2, 3}) {
+    flap(1);
+    ASSERT_TRUE(poll_until([&] { return messages()["UKEYED"] == count; }));
+  }
   answer("keyed", "ack");
   flap(1);
   const std::map<std::string, std::string> silent{{"answered", "acknowledged"},

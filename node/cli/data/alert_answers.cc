@@ -33,6 +33,7 @@ struct AlertAnswerOptions {
   std::string id;
   std::string verb;
   std::string argument;
+  std::string page_for;
   std::string person;
   std::string since;
   std::string until;
@@ -119,7 +120,7 @@ int list_alerts(const AlertAnswerOptions& options, AdminClient& client) {
   for (const nlohmann::json& alert : *alerts) {
     rows.push_back({fields::text_at(alert, "id").substr(0, kShownIdChars),
                     time_at(alert, "started_at"), service_of(directory, alert),
-                    fields::text_at(alert, "title"), alert_status_text(alert)});
+                    fields::text_at(alert, "distinct_title"), alert_status_text(alert)});
   }
   const std::string text = alerts->empty() ? "There are no such alerts.\n" : draw_rows(rows);
   std::cout << (options.json ? slack::json_text({{"alerts", *alerts}}) + '\n' : text);
@@ -201,8 +202,9 @@ int show_alert(const AlertAnswerOptions& options, AdminClient& client) {
 int answer_alert(const AlertAnswerOptions& options, AdminClient& client) {
   const auto path = path_of_alert(client, options.id);
   if (!path) return failed(path.error(), client.failure());
-  const auto answer =
-      client.ask("POST", *path + "/commands", {{"text", options.verb + ' ' + options.argument}});
+  std::string text = options.verb + ' ' + options.argument;
+  if (!options.page_for.empty()) text += " for " + options.page_for;
+  const auto answer = client.ask("POST", *path + "/commands", {{"text", text}});
   if (!answer) return failed(answer.error(), client.failure());
   std::cout << (options.json ? slack::json_text(*answer)
                              : shown_sentence(slack::string_at(*answer, "reply")))
@@ -239,10 +241,13 @@ void add_alert_answers(CLI::App& alerts, Action& action) {
   search->add_option("--limit", searching->limit, "How many to list, up to 1000 (default: 100)");
   add("show", "Show an alert, with its history: whom it has paged, and why", "a5d41402",
       show_alert);
-  add("ack", "Acknowledge an alert", "a5d41402", answer_alert);
+  constexpr const char* kWhichPolicy = "The policy to answer for, if several are ringing";
+  const auto [ack, acking] = add("ack", "Acknowledge an alert", "a5d41402", answer_alert);
+  ack->add_option("--for", acking->page_for, kWhichPolicy);
   const auto [snooze, snoozing] =
       add("snooze", "Pause an alert's pages", "a5d41402 1h", answer_alert);
   snooze->add_option("duration", snoozing->argument, "Such as 30m")->required();
+  snooze->add_option("--for", snoozing->page_for, kWhichPolicy);
   const auto [note, noting] =
       add("note", "Add a note to an alert's history", "a5d41402 'Freed 20 GB'", answer_alert);
   note->add_option("text", noting->argument, "Up to 495 characters")->required();

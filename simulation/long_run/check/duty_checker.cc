@@ -110,8 +110,8 @@ bool DutyChecker::had_duty(const std::string& name, const std::set<std::string>&
          });
 }
 
-// Whether a schedule shows the person, or the rest of one of the chains has nobody else who is sure
-// to be reached. The API does not say whom a schedule would show without absences.
+// Whether a schedule shows the person, or one of the chains has nobody else who is sure to be
+// reached.
 bool DutyChecker::is_needed(const std::string& name, const std::set<std::string>& policies) const {
   const auto has_other = [&](const std::string& policy) {
     return std::ranges::any_of(rota_.present_in(policy), [&](const std::string& other) {
@@ -122,13 +122,8 @@ bool DutyChecker::is_needed(const std::string& name, const std::set<std::string>
     return rota_.present_in(policy).contains(name);
   };
   const std::string& fallback = ledger_.intent.fallback;
-  const auto may_name = [&](const Step& step) {
-    return !step.schedules.empty() || std::ranges::contains(step.responders, name);
-  };
   if (shows(fallback) || std::ranges::any_of(policies, shows)) return true;
-  const Policy* last = ledger_.staff.policy(fallback);
-  return !has_other(fallback) && ((last != nullptr && std::ranges::any_of(last->steps, may_name)) ||
-                                  !std::ranges::all_of(policies, has_other));
+  return !has_other(fallback) && (policies.empty() || !std::ranges::all_of(policies, has_other));
 }
 
 void DutyChecker::check_schedules() {

@@ -171,6 +171,7 @@ void Ledger::note_change(AlertFacts& alert, const Route& next, bool is_dated_ane
     // Without a resolution, the earlier failure has ended with its last report.
     const Time ended_at = alert.is_firing ? alert.reported_at : alert.ended_at;
     alert.urgent_at = std::min(alert.urgent_at, ended_at);
+    alert.follows_pause = !alert.is_firing;
     if (at > ended_at + kReturnWithin) begin_series(alert);
     ++alert.version.failure;
     alert.version.rank = Rank::kFourth;

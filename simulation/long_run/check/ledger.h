@@ -95,6 +95,7 @@ struct AlertFacts {
   int repeats = 0;               // How many reports in a row have come at the sender's interval.
   bool was_muted = false;        // Its route rang nobody when it was last reported.
   bool was_ever_urgent = false;  // At some report of this series.
+  bool follows_pause = false;    // This failure is the first, or the one before was resolved.
   bool was_dropped = false;      // A complete group has left it out.
   std::optional<Time> group_ended_at{};
   Time beat_at = kLongAgo;        // Of a heartbeat: the last beat, or the last change of its entry.

@@ -135,7 +135,11 @@ void ReachChecker::check_duties(const std::string& problem, const AlertFacts& al
       check(duty, policy->round() + (was_rerouted ? extremes.policy_max : Duration()));
   }
   const std::string& fallback = ledger_.intent.fallback;
-  for (const Duty& duty : rota_.duties(fallback, true))
+  const bool is_spared = rota_.present_in(fallback).empty() &&
+                         std::ranges::any_of(alert.route.policies, [&](const std::string& name) {
+                           return !rota_.present_in(name).empty();
+                         });
+  for (const Duty& duty : is_spared ? std::vector<Duty>() : rota_.duties(fallback, true))
     check(duty, longest * (was_rerouted ? 2 : 1) + ledger_.staff.policy(fallback)->round());
   progress.waiting = std::move(still_waiting);
 }

@@ -111,7 +111,7 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
     const Policy* policy = ledger_.staff.policy(name);
     return policy != nullptr && at + kTimeToStop < alert.fired_at + policy->delay;
   };
-  if (!route.policies.empty() && alert.has_sure_route() &&
+  if (alert.follows_pause && !route.policies.empty() && alert.has_sure_route() &&
       std::ranges::all_of(route.policies, is_delayed))
     return {{Promise::kHeldAlertDoesNotRing, "its policy's delay has not passed"}};
   return std::nullopt;

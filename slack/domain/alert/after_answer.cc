@@ -51,8 +51,7 @@ struct FurtherPaging {
     is_over &=
         alert.now.attention == Attention::kNone || alert.now.attention == Attention::kAcknowledged;
     for (const PageNeed& need : alert.now.needs) {
-      if (!need.hold)
-        targets.insert(need.is_fallback && !need.policy.empty() ? need.policy : need.target);
+      if (!need.hold) targets.insert(need.policy.empty() ? need.target : need.policy);
     }
     for (const KeptPage& kept : alert.now.kept) {
       const Page* page = alert.home.find_page(kept.id);
@@ -115,8 +114,9 @@ std::string still_ringing_line(FeatureContext& context, const PageDirectory& dir
   const PageFilter is_own = pages_of(context, person);
   const PresentAlerts present(context);
   std::vector<std::string> names;
-  const auto add = [&](const std::string& name) {
-    if (!std::ranges::contains(names, name)) names.push_back(name);
+  std::set<std::string> listed_ids;
+  const auto add = [&](const std::string& id, std::string name) {
+    if (listed_ids.insert(id).second) names.push_back(std::move(name));
   };
   bool has_unnamed = false;
   for (const Home& home : directory.homes()) {
@@ -125,9 +125,9 @@ std::string still_ringing_line(FeatureContext& context, const PageDirectory& dir
     for (const Page& page : facts->pages) {
       if (names.size() > kRingingNamesMax) break;
       if (!is_ringing(page) || !is_own(home, page) || (is_answered && is_answered(page))) continue;
-      if (!page.has_alerts) add("the page from " + mention(page.start.by));
+      if (!page.has_alerts) add(page.start.by, "the page from " + mention(page.start.by));
       for (const PagedAlert& alert : page.alerts.first) {
-        if (still_needs(present, alert, page)) add(alert.name);
+        if (still_needs(present, alert, page)) add(alert.id, alert.name);
       }
       has_unnamed |= page.alerts.count > page.alerts.first.size();
     }

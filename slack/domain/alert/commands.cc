@@ -179,10 +179,11 @@ class AlertCommand {
 
   [[nodiscard]] bool can_escalate(const FiringAlert& alert) const {
     const AlertRecord& record = alert.record;
-    if (record.pages.empty() ||
+    if (record.pages.empty()) return true;
+    const PageEntry& entry = record.pages.back();
+    if (around_.falls_back(entry.policy, alert.routing.fallback) &&
         around_.reach(alert.routing.fallback).has_anyone_but(request_.actor))
       return true;
-    const PageEntry& entry = record.pages.back();
     const Page* page = moment_.incident(entry.incident).find_page(entry.page);
     return page == nullptr || entry.version.reported <= record.end.at ||
            has_further_step(*page, situation_of(context_, {}, request_.settings).has_anyone_from);
@@ -329,9 +330,9 @@ class AlertCommand {
       note_on_timeline(alert, *given);
       decision.is_idle = false;
       reply = {.text = confirmation_for(alert, *given), .changed = true};
-      const bool is_held =
-          around_.maintenance.covering(alert.record.details.value().window_labels(),
-                                       alert.routing.service, around_.now) != nullptr;
+      const bool is_held = around_.maintenance.covering(
+                               alert.record.details.value().window_labels(), alert.routing.service,
+                               alert_id(alert.record.key), around_.now) != nullptr;
       const std::string caveat = caveat_of(situation_of(context_, {}, request_.settings), *given,
                                            !alert.routing.is_urgent, is_held);
       if (!caveat.empty()) reply.text.append(" ").append(caveat);

@@ -21,6 +21,10 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
                 return policy_of(target);
               },
               [this](const std::string& target) -> const Reach& { return reach_of(target); },
+              [this](const std::string& target) { return setup_.has_someone_present(target); },
+              [this](const std::string& target, const std::string& fallback) {
+                return setup_.falls_back(target, fallback);
+              },
               [&future_times, now = setup_.peer().now](crdt::WallTime time) {
                 const auto known = future_times.find(time);
                 if (known != future_times.end()) return known->second;

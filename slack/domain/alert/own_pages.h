@@ -28,6 +28,10 @@ struct PageDirectory {
   // Repeating a request changes nothing.
   std::function<Reply(const Caller&, const PagerCommand&, const crdt::RequestId&)> run =
       [](auto&&...) { return Reply(); };
+  // Takes the value of a button in a page's direct message, and returns markup for the user.
+  std::function<std::string(std::string_view value, const RequestOrigin&)> press = [](auto&&...) {
+    return "";
+  };
   // Returns the id of the alert that has last paged one of a person's ids, or "".
   std::function<std::string(const std::set<std::string>&)> last_alert_of = [](const auto&) {
     return "";

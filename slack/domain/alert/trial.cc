@@ -20,7 +20,7 @@ std::optional<TrialResult> try_alert(FeatureContext& context, const AlertConfig&
   oncall::OnCallSetup setup(context);
   crdt::WallTime start = setup.peer().now;
   const oncall::Maintenance maintenance(setup.peer(), config.maintenance, config.renames);
-  if (const oncall::Window* window = maintenance.covering(labels, routing.service, start))
+  if (const oncall::Window* window = maintenance.covering(labels, routing.service, "", start))
     start = window->end;
   if (service->holds(routing.is_urgent))
     start = service->hours.value().next_opening(setup.peer().utc_offset, start);

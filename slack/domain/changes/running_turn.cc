@@ -38,11 +38,38 @@ struct ScheduleChange {
   oncall::Schedule before;
   oncall::Schedule after;
   crdt::WallTime now = setup.peer().now;
-  oncall::CurrentShift was = shift_at(before, setup.peer().utc_offset, now);
 
-  [[nodiscard]] bool keeps_turn(const oncall::Schedule& schedule) const {
-    return std::ranges::is_permutation(was.people,
-                                       shift_at(schedule, setup.peer().utc_offset, now).people);
+  struct Difference {
+    std::string what;
+    oncall::CurrentShift was;
+    oncall::CurrentShift is;
+  };
+
+  [[nodiscard]] oncall::CurrentShift shift_in(const oncall::Schedule& schedule) const {
+    return shift_at(schedule, setup.peer().utc_offset, now);
+  }
+
+  // A turn also runs under an override, and outside its layer's hours.
+  [[nodiscard]] oncall::CurrentShift turn_in(const oncall::Schedule& schedule,
+                                             std::size_t index) const {
+    oncall::Layer layer = schedule.layers[index];
+    if (!layer.skip_idle_turns) layer.restrictions.clear();
+    layer.with_previous = false;
+    return shift_in(
+        {.zone = schedule.zone, .layers = {std::move(layer)}, .deactivated = schedule.deactivated});
+  }
+
+  [[nodiscard]] std::optional<Difference> difference_to(const oncall::Schedule& changed) const {
+    std::vector<Difference> all{{"who is on call now", shift_in(before), shift_in(changed)}};
+    for (std::size_t i = 0; i < std::min(before.layers.size(), changed.layers.size()); ++i) {
+      if (before.layers[i].start != changed.layers[i].start) continue;
+      all.push_back({"whose turn it is in layers[" + std::to_string(i) + ']', turn_in(before, i),
+                     turn_in(changed, i)});
+    }
+    const auto found = std::ranges::find_if(all, [](const Difference& one) {
+      return !std::ranges::is_permutation(one.was.people, one.is.people);
+    });
+    return found == all.end() ? std::nullopt : std::optional(*found);
   }
 
   // Returns how to make the new participants apply from `at`, or "" if that is no remedy.
@@ -54,13 +81,20 @@ struct ScheduleChange {
       const oncall::RotationEdit edit{at, participants_at(layer, now)};
       layer.participants = before.layers[i].participants;
       layer.edits = before.layers[i].edits;
-      if (edit.participants == participants_at(layer, now)) continue;
-      layer.edits.insert(std::ranges::upper_bound(layer.edits, at, {}, &oncall::RotationEdit::at),
-                         edit);
-      entries.push_back(crdt::concat(rotation_edit_text(setup.people(), edit), " to layers[",
-                                     std::to_string(i), "].edits"));
+      if (edit.participants != participants_at(layer, now))
+        layer.edits.insert(std::ranges::upper_bound(layer.edits, at, {}, &oncall::RotationEdit::at),
+                           edit);
+      // The file can also lack those that the console has stored.
+      std::vector<std::string> missing;
+      for (const oncall::RotationEdit& one : layer.edits) {
+        if (!std::ranges::contains(after.layers[i].edits, one))
+          missing.push_back(rotation_edit_text(setup.people(), one));
+      }
+      if (!missing.empty())
+        entries.push_back(
+            crdt::concat(comma_list(missing), " to layers[", std::to_string(i), "].edits"));
     }
-    if (entries.empty() || !keeps_turn(edited)) return "";
+    if (entries.empty() || difference_to(edited)) return "";
     return "; to keep the running turn, leave `participants` and `edits` as they were, and add " +
            comma_list(entries);
   }
@@ -70,12 +104,12 @@ struct ScheduleChange {
     return people.empty() ? "nobody" : comma_list(people, label);
   }
 
-  [[nodiscard]] std::string text() const {
-    const oncall::CurrentShift is = shift_at(after, setup.peer().utc_offset, now);
+  [[nodiscard]] std::string text_of(const Difference& difference) const {
+    const auto& [what, was, is] = difference;
     std::string remedy = remedy_at(std::chrono::floor<std::chrono::seconds>(now));
     // An edit that removes the person on call must wait for the end of their turn.
     if (remedy.empty() && was.until) remedy = remedy_at(*was.until);
-    return crdt::concat("this changes who is on call now, from ", names_of(was.people), " to ",
+    return crdt::concat("this changes ", what, ", from ", names_of(was.people), " to ",
                         names_of(is.people), is.until ? " until " + absolute_time(*is.until) : "",
                         remedy);
   }
@@ -98,7 +132,8 @@ std::vector<std::string> on_call_changes(Proposal& proposal) {
       return setup.people().id_of(proposal.before.people().entry_of(user));
     });
     const ScheduleChange change{setup, *std::move(before), *std::move(after)};
-    if (!change.keeps_turn(change.after)) texts.push_back(entry.path() + ": " + change.text());
+    if (const auto difference = change.difference_to(change.after))
+      texts.push_back(entry.path() + ": " + change.text_of(*difference));
   }
   return texts;
 }

@@ -8,8 +8,8 @@
 
 namespace slack::changes {
 
-// Returns a sentence without its period for each schedule in which others would be on call now. It
-// has the entries of `edits` that keep the running turn, if there are any.
+// Returns a sentence without its period for each schedule in which others would be on call now, or
+// have a running turn. It has the entries of `edits` that keep that turn, if there are any.
 [[nodiscard]] std::vector<std::string> on_call_changes(Proposal& proposal);
 
 }  // namespace slack::changes

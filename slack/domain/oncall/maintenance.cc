@@ -128,12 +128,15 @@ bool never_closes(const Hours& hours) {
 
 }  // namespace
 
-bool Window::matches(const Labels& labels, const std::string& service) const {
+bool Window::matches(const Labels& labels, const std::string& service,
+                     const std::string& alert_id) const {
   if (!services.empty() && !std::ranges::contains(services, service)) return false;
-  if (service.empty() || !match.contains("service")) return matches_labels(match, labels);
-  Labels with_service = labels;
-  insert_label(with_service, "service", service);
-  return matches_labels(match, with_service);
+  if (!match.contains("service") && !match.contains(kAlertIdLabel))
+    return matches_labels(match, labels);
+  Labels all = labels;
+  if (!service.empty()) insert_label(all, "service", service);
+  set_label(all, kAlertIdLabel, alert_id);
+  return matches_labels(match, all);
 }
 
 DeclaredWindow read_declared_window(const ValueReader& root) {
@@ -230,11 +233,12 @@ const Window* Maintenance::find(std::string_view id) const {
 }
 
 const Window* Maintenance::covering(const Labels& labels, const std::string& service,
-                                    crdt::WallTime time, const std::set<std::string>& ended) const {
+                                    const std::string& alert_id, crdt::WallTime time,
+                                    const std::set<std::string>& ended) const {
   const Window* found = nullptr;
   for (const Window& window : windows_) {
     if (!window.is_active(time) || ended.contains(window.id)) continue;
-    if (!window.matches(labels, service)) continue;
+    if (!window.matches(labels, service, alert_id)) continue;
     if (found == nullptr || found->end < window.end) found = &window;
   }
   return found;

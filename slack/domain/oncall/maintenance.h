@@ -22,6 +22,9 @@ namespace slack::oncall {
 
 inline constexpr std::string_view kDeclaredWindowKeys = "incident/maintenance/";
 inline constexpr std::chrono::days kWindowLengthMax{7};
+inline constexpr std::chrono::hours kReturnedAlertHold{8};  // The rest of a night.
+// A condition on this label is about the alert's id, whatever labels its sender has given it.
+inline constexpr const char* kAlertIdLabel = "muster_alert_id";
 
 struct Window {
   std::string id;
@@ -34,7 +37,8 @@ struct Window {
 
   [[nodiscard]] bool is_active(crdt::WallTime time) const { return start <= time && time < end; }
   // The alert's service counts as a further value of its label "service".
-  [[nodiscard]] bool matches(const Labels& labels, const std::string& service) const;
+  [[nodiscard]] bool matches(const Labels& labels, const std::string& service,
+                             const std::string& alert_id = {}) const;
 };
 
 // Reads the body of a request. The caller sets `id` and `by`.
@@ -67,7 +71,7 @@ class Maintenance {
   // skips those whose id is in `ended`.
   [[nodiscard]] const Window* find(std::string_view id) const;
   [[nodiscard]] const Window* covering(const Labels& labels, const std::string& service,
-                                       crdt::WallTime time,
+                                       const std::string& alert_id, crdt::WallTime time,
                                        const std::set<std::string>& ended = {}) const;
   // Returns the next start or end of any window.
   [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;

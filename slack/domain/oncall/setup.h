@@ -117,12 +117,21 @@ class OnCallSetup {
   // Returns whom each step of one round would notify, and how long after `start`.
   [[nodiscard]] std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> forecast(
       const Policy& policy, crdt::WallTime start);
-  // Returns whom a page for the target would notify first, if it began now.
-  [[nodiscard]] std::set<std::string> first_to_notify(const std::string& target);
+  // Returns whom a page for the target would notify first, if it began now. Each is read once.
+  [[nodiscard]] const std::set<std::string>& first_to_notify(const std::string& target);
   // Whether the step with this index, or a later one of its round, has someone to notify now.
   [[nodiscard]] bool has_anyone_from(const Policy& policy, std::size_t step);
-  // Whether any step of policy_for() has someone to notify now. Each target is read once.
-  [[nodiscard]] bool reaches_anyone(const std::string& target);
+  // Whether any step of policy_for() has someone to notify now.
+  [[nodiscard]] bool reaches_anyone(const std::string& target) {
+    return !first_to_notify(target).empty();
+  }
+  // Whether it has someone who is not away.
+  [[nodiscard]] bool has_someone_present(const std::string& target) {
+    return has_someone_present(policy_for(target).value_or(Policy()), peer().now);
+  }
+  // Whether a page for `target` goes on to `fallback`, which may be empty. It does not if that
+  // would only wake people who are away, or if it is the operators and none of them can be paged.
+  [[nodiscard]] bool falls_back(const std::string& target, const std::string& fallback);
 
   // The contacts are the user's own list or the operator's, whichever was changed last, without
   // those removed concurrently. The deactivation is the operator's or Slack's, whichever comes
@@ -181,7 +190,7 @@ class OnCallSetup {
   std::map<std::string, std::vector<Absence>> absences_;
   std::map<std::string, std::vector<Contact>> contacts_;
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
-  std::map<std::string, bool> reaches_anyone_;  // By target.
+  std::map<std::string, std::set<std::string>> first_to_notify_;  // By target.
   std::optional<std::set<std::string>> backed_schedules_;
   std::optional<std::set<std::string>> providers_in_files_;
   crdt::WallTime next_handoff_ = crdt::WallTime::max();

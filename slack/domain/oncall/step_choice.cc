@@ -82,12 +82,13 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
   return {people.begin(), people.end()};
 }
 
-std::set<std::string> OnCallSetup::first_to_notify(const std::string& target) {
-  const Policy found = policy_for(target).value_or(Policy());
-  for (const PolicyStep& step : found.steps) {
-    if (auto people = people_to_notify(step, peer().now); !people.empty()) return people;
+const std::set<std::string>& OnCallSetup::first_to_notify(const std::string& target) {
+  const auto [known, added] = first_to_notify_.try_emplace(target);
+  if (!added) return known->second;
+  for (const PolicyStep& step : policy_for(target).value_or(Policy()).steps) {
+    if (known->second.empty()) known->second = people_to_notify(step, peer().now);
   }
-  return {};
+  return known->second;
 }
 
 bool OnCallSetup::has_anyone_from(const Policy& policy, std::size_t step) {
@@ -97,17 +98,20 @@ bool OnCallSetup::has_anyone_from(const Policy& policy, std::size_t step) {
   return false;
 }
 
-bool OnCallSetup::reaches_anyone(const std::string& target) {
-  const auto [known, added] = reaches_anyone_.try_emplace(target);
-  if (added) known->second = !first_to_notify(target).empty();
-  return known->second;
+bool OnCallSetup::falls_back(const std::string& target, const std::string& fallback) {
+  if (fallback.empty() || fallback == target) return false;
+  if (!reaches_anyone(fallback)) return fallback != kOperatorsTarget;
+  const auto is_absent = [&](const std::string& user) { return is_away(user, peer().now); };
+  return std::ranges::none_of(first_to_notify(fallback), is_absent) ||
+         has_someone_present(fallback) || !has_someone_present(target);
 }
 
 std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup::forecast(
     const Policy& policy, crdt::WallTime start) {
   std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> steps;
   std::chrono::seconds after = policy.delay;
-  for (const PolicyStep& step : policy.steps) {
+  for (PolicyStep step : policy.steps) {
+    step.precedes_fallback = true;
     steps.emplace_back(after, people_to_notify(step, start + after, &policy));
     if (!steps.back().second.empty()) after += step.wait;
   }

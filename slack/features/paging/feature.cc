@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/pager_commands.h"
 #include "slack/features/paging/hooks.h"
 #include "slack/features/paging/parts.h"
@@ -40,6 +41,13 @@ class PagingFeature final : public Feature {
       OnCallSetup setup(context);
       const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
       return run_pager_command(parts_->scope_of(caller, audit, setup), command, id);
+    };
+    directory_->press = [this, &context](std::string_view value, const RequestOrigin& press) {
+      OnCallSetup setup(context);
+      const Caller caller{
+          .role = Role::kResponder, .user = std::string(press.user), .is_from_page = true};
+      const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
+      return answer_as(parts_->scope_of(caller, audit, setup), value, press);
     };
     directory_->send_test = std::bind_front(&PagingFeature::send_test_page, this);
   }

@@ -10,7 +10,8 @@ namespace {
 
 class DirectPageFeature final : public SlackFeature {
  public:
-  explicit DirectPageFeature(AnswerPress answer) : answer_(answer) {}
+  explicit DirectPageFeature(std::shared_ptr<const alerts::PageDirectory> pages)
+      : pages_(std::move(pages)) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "direct_pages", .is_announced = false};
@@ -32,7 +33,7 @@ class DirectPageFeature final : public SlackFeature {
     const SlashCommand& press = std::get<ButtonPress>(request).command;
     const RequestOrigin origin{press.id, press.user_id, press.signed_at};
     const std::uint64_t head = context.log_head();
-    Outcome outcome = incident::reply_with(answer_(context, press.text, origin));
+    Outcome outcome = incident::reply_with(pages_->press(press.text, origin));
     if (context.log_head() != head)
       oncall::store_latest_change(context, origin, oncall::LatestChange::Kind::kAnswer);
     outcome.verb = "ack";
@@ -40,13 +41,13 @@ class DirectPageFeature final : public SlackFeature {
   }
 
  private:
-  AnswerPress answer_;
+  std::shared_ptr<const alerts::PageDirectory> pages_;
 };
 
 }  // namespace
 
-std::unique_ptr<Feature> make_feature(AnswerPress answer) {
-  return std::make_unique<DirectPageFeature>(answer);
+std::unique_ptr<Feature> make_feature(std::shared_ptr<const alerts::PageDirectory> pages) {
+  return std::make_unique<DirectPageFeature>(std::move(pages));
 }
 
 }  // namespace slack::direct_pages

@@ -1,18 +1,14 @@
-// Takes presses of the Acknowledge button in a page's direct message.
+// Takes presses of the buttons in a page's direct message.
 #pragma once
 
 #include <memory>
-#include <string>
-#include <string_view>
 
+#include "slack/domain/alert/own_pages.h"
 #include "slack/workspace/feature/slack_feature.h"
 
 namespace slack::direct_pages {
 
-// Takes the value of a page's button, and returns markup for the user.
-using AnswerPress = std::string (*)(FeatureContext&, std::string_view value,
-                                    const RequestOrigin& press);
-
-[[nodiscard]] std::unique_ptr<Feature> make_feature(AnswerPress answer);
+[[nodiscard]] std::unique_ptr<Feature> make_feature(
+    std::shared_ptr<const alerts::PageDirectory> pages);
 
 }  // namespace slack::direct_pages

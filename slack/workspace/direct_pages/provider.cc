@@ -10,6 +10,7 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/oncall/maintenance.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/arguments.h"
@@ -65,6 +66,8 @@ MessageText direct_text_of(const Notification& notification) {
     add_button("Snooze 30 min", "snooze 30m");
     add_button("Escalate", "escalate");
   }
+  if (notification.is_back)
+    add_button("Hold for " + incident::duration_text(oncall::kReturnedAlertHold), "hold");
   nlohmann::json blocks = kit::message_blocks(message.blocks);
   blocks.push_back(kit::actions(std::move(buttons)));
   return {message.fallback, json_text(blocks)};

@@ -108,7 +108,7 @@ using Sequence = std::vector<Event>;
 
 // The word that a monitor sends.
 [[nodiscard]] std::string word_of(Severity severity);
-// What is typed for the event. Empty if it is no command.
+// What is typed for the event. Empty if it is not a command.
 [[nodiscard]] std::string command_of(const Event& event);
 [[nodiscard]] std::string text_of(const Event& event);
 

@@ -64,7 +64,9 @@ async function report(subject, text, send, reload) {
   } catch (caught) {
     const { message, transient, buttons } = asApiError(caught);
     const action = transient ? { label: "Try again", run: () => run(text) } : undefined;
-    toast(message, { failed: true, action, choices: choicesOf(buttons, run, reload) });
+    const choices = choicesOf(buttons, run, reload);
+    // A question with buttons is in markup.
+    toast(message, { failed: true, action, choices, isMarkup: choices.length > 0 });
     return null;
   } finally {
     sending.delete(command);

@@ -66,7 +66,7 @@ function reportView({ annotations, labels, links, source, reported_at }) {
 const headingOf = (group) =>
   group.length > 1
     ? `${headlineOf(group).title} (${plural(group.length, "alert")})`
-    : group[0].title;
+    : group[0].distinct_title;
 
 /**
  * @param {AbortSignal} signal

@@ -82,7 +82,7 @@ export function kindsText(kinds) {
  * @param {Alert[]} alerts
  */
 export function headlineOf(alerts) {
-  const [{ title, summary }] = alerts;
+  const [{ distinct_title: title, summary }] = alerts;
   const names = alerts.length === 1 ? title : kindsText(alerts.map((one) => one.kind ?? one.title));
   const saysMore =
     summary && !names.startsWith(summary) && alerts.every((one) => one.summary === summary);

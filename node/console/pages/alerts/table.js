@@ -82,7 +82,7 @@ const rowKeys = (alerts, actions, selected) => (/** @type {KeyboardEvent} */ eve
  * @returns {Line}
  */
 function memberLine(alert, first, sharesSummary, { settings, reload, selected }) {
-  const { id, title, summary, severity, started_at } = alert;
+  const { id, distinct_title: title, summary, severity, started_at } = alert;
   const actions = new AlertActions([alert], reload);
   return {
     key: id,

@@ -8,13 +8,13 @@
 
 #include <chrono>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include <memory>
 #include "slack/domain/alert/model/record.h"
 #include "slack/domain/alert/model/routing.h"
 #include "slack/domain/oncall/entries/policy.h"
@@ -53,6 +53,8 @@ struct Surroundings {
   std::function<const std::optional<oncall::Policy>&(const std::string& name)> policy;
   // It evaluates schedules, and so costs much more.
   std::function<const Reach&(const std::string& policy)> reach;
+  std::function<bool(const std::string& target)> has_someone_present;
+  std::function<bool(const std::string& policy, const std::string& fallback)> falls_back;
   // Returns a stored time, or if a wrong clock has put that in the future, when it was first seen.
   std::function<crdt::WallTime(crdt::WallTime)> past;
   std::function<crdt::WallTime(const oncall::Hours&)> next_opening{};

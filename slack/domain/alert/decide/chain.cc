@@ -5,7 +5,6 @@
 #include <tuple>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/oncall/entries/safeguards.h"
 
 namespace slack::alerts {
 namespace {
@@ -100,6 +99,20 @@ bool asks_for_page(const Answer& given) {
   return given.kind == Answer::Kind::kEscalate || !given.target.empty();
 }
 
+// Whoever has been passed the alert stays before the chain, until their steps have run out or they
+// have gone away.
+PageNeed first_part_of(const AlertCase& alert, const Chain& chain) {
+  const auto latest = std::ranges::find_last_if(alert.record.pages, [&](const PageEntry& entry) {
+    return entry.policy == chain.round.policy && alert.record.is_this_episode(entry.version);
+  });
+  if (latest.empty() || latest.front().handed_to.empty() ||
+      !alert.around.has_someone_present(latest.front().handed_to))
+    return chain.round;
+  PageNeed need = chain.part_of(latest.front());
+  need.next_step = 0;
+  return need;
+}
+
 // An answer that has ended, or that asks for a page, sets the pages so far aside. A late answer to
 // an earlier firing or severity does not.
 const RecordedAnswer* answer_to_obey(const AlertCase& alert, const Chain& chain,
@@ -145,13 +158,7 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
   const bool spends =
       obeyed != nullptr && (obeyed == standing.deciding || record.pattern().joined.empty());
   chain.round.follows = spends ? standing.latest->given.at : standing.spent_until;
-  chain.first = chain.round;
-  // Whoever has been passed the alert stays before the chain until their steps have run out.
-  for (const PageEntry& entry : record.pages) {
-    if (entry.policy == policy && record.is_this_episode(entry.version))
-      chain.first = entry.handed_to.empty() ? chain.round : chain.part_of(entry);
-  }
-  chain.first.next_step = 0;
+  chain.first = first_part_of(alert, chain);
   chain.first.begins_again = record.overruled_closure() != nullptr;
   if (obeyed == nullptr) {
     const auto began = std::ranges::find(record.answers, standing.spent_until,
@@ -178,9 +185,7 @@ bool has_step(const AlertCase& alert, const PageNeed& need) {
 }
 
 bool has_fallback(const AlertCase& alert, const Chain& chain) {
-  return chain.fallback == oncall::kOperatorsTarget
-             ? alert.around.reach(chain.fallback).has_anyone_but("")
-             : !chain.fallback.empty();
+  return alert.around.falls_back(chain.round.policy, chain.fallback);
 }
 
 void remember_tried(const Progress& page, PageNeed& need) {

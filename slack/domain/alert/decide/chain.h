@@ -46,7 +46,6 @@ struct Chain {
 
 // Whether one round of the target has the step.
 [[nodiscard]] bool has_step(const AlertCase& alert, const PageNeed& need);
-// The operators are the fallback only if one of them can be paged.
 [[nodiscard]] bool has_fallback(const AlertCase& alert, const Chain& chain);
 
 // The next page does not go back to these people.

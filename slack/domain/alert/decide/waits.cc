@@ -76,7 +76,7 @@ MaintenanceState maintenance_of(AlertCase& alert, const Chain& chain) {
   if (const auto next = maintenance.next_change(time)) alert.changes_at(*next);
   if (const oncall::Window* window =
           maintenance.covering(alert.record.details.value().window_labels(), alert.routing.service,
-                               time, state.ended_windows)) {
+                               alert_id(alert.record.key), time, state.ended_windows)) {
     state.hold = {time, window->end, window->id};
     state.by = window->by;
   } else if (const oncall::Window* known = held ? maintenance.find(held->window) : nullptr) {

@@ -230,10 +230,9 @@ void answer_page(Draft& draft, const Page& page, Answer answer) {
   if (answer.kind == AnswerKind::kAcknowledge) return acknowledge_page(draft, page);
   if (answer.kind == AnswerKind::kEscalate && answer.target.empty() &&
       !has_further_step(page, draft.situation().has_anyone_from)) {
-    const Situation& situation = draft.situation();
     const bool can_fall_back = !PersonId(page.start.target).is_person() &&
                                !page.alerts.is_fallback &&
-                               situation.reaches_anyone(situation.safeguards().fallback_target());
+                               draft.situation().has_fallback(page.start.target);
     if (!can_fall_back) return;
   }
   answer.at = time_of_answer(draft, page);

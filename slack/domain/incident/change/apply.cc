@@ -71,6 +71,20 @@ std::set<std::string> people_in(FeatureContext& context, const Party& party) {
   return people;
 }
 
+bool has_fallback_now(FeatureContext& context, const std::string& target) {
+  oncall::OnCallSetup setup(context);
+  const std::string fallback = setup.safeguards().fallback_target();
+  return setup.falls_back(target, fallback) && setup.reaches_anyone(fallback);
+}
+
+bool would_page_now(FeatureContext& context, const std::string& target, const std::string& user) {
+  oncall::OnCallSetup setup(context);
+  return std::ranges::any_of(setup.policy_for(target).value_or(oncall::Policy()).steps,
+                             [&](const oncall::PolicyStep& step) {
+                               return setup.candidates_of(step, setup.peer().now).contains(user);
+                             });
+}
+
 }  // namespace
 
 Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
@@ -103,15 +117,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
           [&context](const std::string& name) {
             return oncall::OnCallSetup(context).reaches_anyone(name);
           },
-      .would_page =
-          [&context](const std::string& name, const std::string& user) {
-            oncall::OnCallSetup setup(context);
-            return std::ranges::any_of(
-                setup.policy_for(name).value_or(oncall::Policy()).steps,
-                [&](const oncall::PolicyStep& step) {
-                  return setup.candidates_of(step, setup.peer().now).contains(user);
-                });
-          },
+      .has_fallback = std::bind_front(has_fallback_now, std::ref(context)),
+      .would_page = std::bind_front(would_page_now, std::ref(context)),
       .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); },
       .find_service = [&context](const std::string& name) { return known_service(context, name); },
       .people_of = [&context](const Party& party) { return people_in(context, party); },

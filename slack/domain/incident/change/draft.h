@@ -74,6 +74,8 @@ struct Situation {
       [](const std::string& name) { return std::set{name}; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
+  // Whether a page for it goes on to the fallback, and that has someone to notify.
+  std::function<bool(const std::string& name)> has_fallback = [](const auto&) { return true; };
   // Whether one of them could notify this user now.
   std::function<bool(const std::string& name, const std::string& user)> would_page =
       [](const auto&, const auto&) { return false; };

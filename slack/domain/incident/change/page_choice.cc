@@ -181,8 +181,7 @@ bool is_ringing(const Page& page) {
 }
 
 const std::string& policy_or_target_of(const Page& page) {
-  return page.alerts.is_fallback && !page.start.requested.empty() ? page.start.requested
-                                                                  : page.start.target;
+  return page.start.requested.empty() ? page.start.target : page.start.requested;
 }
 
 bool has_gone_to(const Page& page, const std::string& person) {

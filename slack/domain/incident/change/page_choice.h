@@ -19,8 +19,8 @@ using PageList = std::vector<const Page*>;
 
 // Whether the page wakes people, now or in its next round.
 [[nodiscard]] bool is_ringing(const Page& page);
-// Returns whom the page is for. A fallback's page counts as one for the policy that has run out, if
-// it says which that is.
+// Returns whose chain the page is in: also that of a fallback, or of someone to whom it was passed
+// on. A page that does not say so counts as one for its target.
 [[nodiscard]] const std::string& policy_or_target_of(const Page& page);
 [[nodiscard]] bool has_gone_to(const Page& page, const std::string& person);
 // `name` is the NAME of `for NAME`. A person's name also selects the pages that have gone to them.

@@ -47,6 +47,7 @@ struct Notification {
   std::vector<Alert> alerts{};  // The first of the firing alerts that an answer covers.
   std::size_t alert_count = 0;
   bool is_urgent = true;  // Otherwise it has the provider's normal priority.
+  bool is_back = false;   // Its alerts have returned, so it offers a maintenance window.
 
   // For a provider that shows markup: the title, and then the lines of the text.
   std::vector<std::string> markup{};

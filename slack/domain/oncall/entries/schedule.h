@@ -36,6 +36,8 @@ using People = std::vector<std::string>;
 struct RotationEdit {
   crdt::WallTime at;
   std::vector<People> participants;
+
+  bool operator==(const RotationEdit&) const = default;
 };
 
 struct Layer {

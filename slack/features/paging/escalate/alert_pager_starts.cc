@@ -49,7 +49,7 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
 void AlertPager::ring_newcomers(const alerts::IncidentFacts& incident, const Survey& survey,
                                 OnCallSetup& setup) {
   std::set<std::vector<std::string>> seen;
-  std::vector<std::vector<const Page*>> rounds;
+  Newcomers newcomers;
   for (const AssessedAlert& one : survey.assessed) {
     if (!one.assessment.needs.empty()) continue;
     std::map<std::string_view, std::vector<std::string>> ids;  // By policy.
@@ -63,13 +63,12 @@ void AlertPager::ring_newcomers(const alerts::IncidentFacts& incident, const Sur
       for (const std::string& id : round) {
         if (const Page* page = incident.find_page(id)) pages.push_back(page);
       }
-      if (has_newcomers(pages, setup)) rounds.push_back(std::move(pages));
+      newcomers.append_range(newcomers_to(pages, setup));
     }
   }
   auto& since = queue_.at(incident.id).has_newcomer_since;
-  if (!has_been_due(incident.id, !rounds.empty(), since, turns_.wait())) return;
-  for (const std::vector<const Page*>& pages : rounds)
-    add_newcomers(store_, incident.id, pages, setup);
+  if (has_been_due(incident.id, !newcomers.empty(), since, turns_.wait()))
+    add_newcomers(store_, incident.id, newcomers, setup);
 }
 
 // The alerts name the page before it exists. A peer that had only the page would stop it.

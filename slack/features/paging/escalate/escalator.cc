@@ -32,7 +32,8 @@ Escalator::Escalator(PageStore& store, AlertWatch& watch, Dispatcher& dispatcher
       dispatcher_(dispatcher),
       turns_(turns),
       pushes_(store, dispatcher.outboxes()),
-      requests_(store, watch),
+      watch_(watch),
+      requests_(store),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 work::Prefixes Escalator::follows() const {
@@ -102,33 +103,27 @@ void Escalator::examine(const Home& id) {
 }
 
 void Escalator::follow_requests(const Home& id, std::optional<crdt::WallTime> closed_at) {
-  const crdt::Instant now = context_.now().steady;
-  const RequestPager::Plan plan = requests_.plan(id, closed_at);
+  if (watch_.config() == nullptr)
+    return queue_.wait_until(id, context_.now().steady + work::kRepairWait);
+  alerts::Moment moment = watch_.moment();
+  const RequestPager::Plan plan = requests_.plan(moment, id, closed_at);
   Memory& memory = queue_.at(id);
-  if (plan.changes_at) {
+  if (!plan.look_again_at.empty()) {
     memory.keys_read = {};
-    queue_.wait_until(id, turns_.steady_time_of(*plan.changes_at));
+    queue_.wait_until(id, turns_.steady_time_of(*plan.look_again_at.begin()));
   }
   if (plan.changes.empty()) return memory.has_request_due_since.reset();
-  const crdt::Instant since = memory.has_request_due_since.value_or(now);
-  memory.has_request_due_since = since;
-  if (!queue_.reached(id, std::max(since + turns_.wait(), turns_.trusts_at(plan.as_of)))) return;
-  // If a change is stored, the log reports the document before then.
-  queue_.wait_until(id, now + work::kPollEvery);
+  if (!has_turn(id, memory.has_request_due_since, turns_.trusts_at(plan.as_of))) return;
   for (const auto& change : plan.changes) change();
 }
 
-bool Escalator::is_time_to_change(const ExaminedPage& one, crdt::Instant due) {
+bool Escalator::has_turn(const Home& id, std::optional<crdt::Instant>& due_since,
+                         crdt::Instant not_before) {
   const crdt::Instant now = context_.now().steady;
-  if (due > now) {
-    queue_.wait_until(one.incident, std::min<crdt::Instant>(due, now + one.setup.valid_for()));
-    return false;
-  }
-  const crdt::Instant since = one.seen.due_since.value_or(now);
-  one.seen.due_since = since;
-  if (!queue_.reached(one.incident, since + turns_.wait())) return false;
+  if (!due_since) due_since = now;
+  if (!queue_.reached(id, std::max(*due_since + turns_.wait(), not_before))) return false;
   // If the change is stored, the log reports the document before then.
-  queue_.wait_until(one.incident, now + work::kPollEvery);
+  queue_.wait_until(id, now + work::kPollEvery);
   return true;
 }
 
@@ -146,8 +141,11 @@ void Escalator::advance(const ExaminedPage& one, crdt::WallTime resumed_at) {
   const crdt::WallTime now = context_.cluster_time();
   const crdt::WallTime time =
       nominal + kCatchUpMax < now ? now : std::min(std::max(nominal, resumed_at), now);
-  if (is_time_to_change(one, due))
+  if (const crdt::Instant steady = context_.now().steady; due > steady) {
+    queue_.wait_until(one.incident, std::min<crdt::Instant>(due, steady + one.setup.valid_for()));
+  } else if (has_turn(one.incident, one.seen.due_since, due)) {
     begin_next_step(store_, one.incident, page, policy, one.setup, time);
+  }
 }
 
 void Escalator::queue_messages(const ExaminedPage& one) {

@@ -15,6 +15,7 @@
 #include "slack/features/paging/escalate/rechecks.h"
 #include "slack/features/paging/escalate/request_pager.h"
 #include "slack/features/paging/escalate/turns.h"
+#include "slack/features/paging/pages/alert_watch.h"
 #include "slack/features/paging/send/dispatcher.h"
 #include "slack/features/paging/send/pushes.h"
 #include "slack/runtime/feature/worker.h"
@@ -69,14 +70,16 @@ class Escalator final : public work::Worker {
   void queue_messages(const ExaminedPage& one);
   void report_missing_provider(const ExaminedPage& one, const Recipient& recipient,
                                std::uint32_t steps);
-  // Whether `due` and this peer's turn have come. The caller must then make the change.
-  [[nodiscard]] bool is_time_to_change(const ExaminedPage& one, crdt::Instant due);
+  // Whether it is this peer's turn for a change that is due. The caller must then make it.
+  [[nodiscard]] bool has_turn(const Home& id, std::optional<crdt::Instant>& due_since,
+                              crdt::Instant not_before);
 
   PageStore& store_;
   FeatureContext& context_;
   Dispatcher& dispatcher_;
   const Turns& turns_;
   Pushes pushes_;
+  AlertWatch& watch_;
   RequestPager requests_;
   work::Queue<Home, Memory> queue_;
   Rechecks rechecks_{context_};

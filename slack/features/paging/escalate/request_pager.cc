@@ -5,7 +5,6 @@
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/packed.h"
-#include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
 namespace {
@@ -17,38 +16,20 @@ crdt::WallTime last_step_at(const Page& page) {
   return page.steps.empty() ? page.start.at : page.steps.back().at;
 }
 
-std::vector<Page> copies_of_round(const alerts::RequestPages& pages,
-                                  const alerts::Assessment& now) {
-  std::vector<Page> round;
-  for (const Page* page : pages) {
-    if (std::ranges::any_of(now.kept, [&](const alerts::KeptPage& kept) {
-          return kept.id == page->id && kept.use == alerts::KeptPage::Use::kSteps;
-        }))
-      round.push_back(*page);
-  }
-  return round;
-}
-
-std::vector<const Page*> addresses_of(const std::vector<Page>& pages) {
-  std::vector<const Page*> addresses;
-  addresses.reserve(pages.size());
-  for (const Page& page : pages) addresses.push_back(&page);
-  return addresses;
+alerts::RequestPages round_among(alerts::RequestPages pages, const alerts::Assessment& now) {
+  std::erase_if(pages, [&](const Page* page) {
+    return std::ranges::none_of(now.kept, [&](const alerts::KeptPage& kept) {
+      return kept.id == page->id && kept.use == alerts::KeptPage::Use::kSteps;
+    });
+  });
+  return pages;
 }
 
 }  // namespace
 
-void RequestPager::Plan::look_again_at(crdt::WallTime time) {
-  changes_at = std::min(changes_at.value_or(time), time);
-}
-
-RequestPager::Plan RequestPager::plan(const Home& home, std::optional<crdt::WallTime> closed_at) {
+RequestPager::Plan RequestPager::plan(alerts::Moment& moment, const Home& home,
+                                      std::optional<crdt::WallTime> closed_at) {
   Plan plan;
-  if (watch_.config() == nullptr) {
-    plan.look_again_at(store_.context().cluster_time() + work::kRepairWait);
-    return plan;
-  }
-  alerts::Moment moment = watch_.moment();
   for (const alerts::RequestPages& pages :
        alerts::requests_among(moment.incident(home.name()).pages)) {
     const alerts::Assessment now =
@@ -60,20 +41,17 @@ RequestPager::Plan RequestPager::plan(const Home& home, std::optional<crdt::Wall
     }
     plan_stops(plan, home, pages, now);
     for (const alerts::PageNeed& need : now.needs) {
-      plan.changes.emplace_back([=, this, first = pages.front()->start, number = pages.size()] {
-        start(home, first, number, need);
-      });
+      plan.changes.emplace_back(
+          [=, this] { start(home, pages.front()->start, pages.size(), need); });
     }
-    std::vector<Page> round = copies_of_round(pages, now);
-    const bool is_running = !round.empty();
-    if (now.needs.empty() && has_newcomers(addresses_of(round), moment.setup())) {
-      plan.changes.emplace_back([this, home, round = std::move(round)] {
-        OnCallSetup setup(store_.context());
-        add_newcomers(store_, home, addresses_of(round), setup);
-      });
+    const alerts::RequestPages round = round_among(pages, now);
+    const Newcomers newcomers = newcomers_to(round, moment.setup());
+    if (now.needs.empty() && !newcomers.empty()) {
+      plan.changes.emplace_back(
+          [=, this, &moment] { add_newcomers(store_, home, newcomers, moment.setup()); });
     }
-    if (now.changes_at) plan.look_again_at(*now.changes_at);
-    if (is_running) plan.look_again_at(moment.around().now + moment.setup().valid_for());
+    if (now.changes_at) plan.look_again_at.insert(*now.changes_at);
+    if (!round.empty()) plan.look_again_at.insert(moment.around().now + moment.setup().valid_for());
     if (plan.changes.size() > planned)
       plan.as_of = std::min(
           plan.as_of, std::max(last_step_at(*pages.back()), now.answer.value_or(Answer()).at));
@@ -90,9 +68,9 @@ void RequestPager::plan_stops(Plan& plan, const Home& home, const alerts::Reques
     if (!page->waiting() || !(is_settled || page->escalating()) ||
         std::ranges::contains(now.kept, page->id, &alerts::KeptPage::id))
       continue;
-    plan.changes.emplace_back([this, home, by, page = *page] {
-      store_.change(home, page_path(page.id, "stopped"), kPagerActor,
-                    [&](Draft& draft) { stop_page(draft, page, by); });
+    plan.changes.emplace_back([=, this] {
+      store_.change(home, page_path(page->id, "stopped"), kPagerActor,
+                    [&](Draft& draft) { stop_page(draft, *page, by); });
     });
   }
 }
@@ -110,12 +88,15 @@ void RequestPager::plan_end(Plan& plan, const Home& home, const alerts::RequestP
     const bool is_open = !page->stopped_at && page->acknowledgements.empty();
     const bool cancels = page == pages.back() && !is_open && (now.until || !now.needs.empty());
     if (!is_open && !cancels) continue;
-    if (time < ends_at) return plan.look_again_at(ends_at);
+    if (time < ends_at) {
+      plan.look_again_at.insert(ends_at);
+      return;
+    }
     plan.as_of = std::min(plan.as_of, ends_at);
-    plan.changes.emplace_back([this, home, cancels, at, page = *page] {
-      const std::string path = page_path(page.id, cancels ? "answer" : "stopped");
-      store_.change(home, path + pack(page.latest_answer()), kPagerActor, [&](Draft& draft) {
-        if (!cancels) return stop_page(draft, page);
+    plan.changes.emplace_back([=, this] {
+      const std::string path = page_path(page->id, cancels ? "answer" : "stopped");
+      store_.change(home, path + pack(page->latest_answer()), kPagerActor, [&](Draft& draft) {
+        if (!cancels) return stop_page(draft, *page);
         draft.edit().write(path, pack(Answer{Answer::Kind::kCancel, at, std::string(kPagerActor)}));
       });
     });

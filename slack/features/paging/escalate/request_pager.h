@@ -4,10 +4,11 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "slack/domain/alert/requests.h"
-#include "slack/features/paging/pages/alert_watch.h"
+#include "slack/features/paging/pages/page_store.h"
 
 namespace slack::paging {
 
@@ -17,15 +18,14 @@ class RequestPager {
     // What is due. The caller makes them at once when it is this peer's turn, or drops them.
     std::vector<std::function<void()>> changes{};
     crdt::WallTime as_of = crdt::WallTime::max();  // The oldest step that they follow.
-    std::optional<crdt::WallTime> changes_at{};    // Set while a request can still page.
-
-    void look_again_at(crdt::WallTime time);
+    std::set<crdt::WallTime> look_again_at{};      // Empty once no request can page.
   };
 
-  RequestPager(PageStore& store, AlertWatch& watch) : store_(store), watch_(watch) {}
+  explicit RequestPager(PageStore& store) : store_(store) {}
 
-  // `closed_at` is set while the incident is resolved or withdrawn.
-  [[nodiscard]] Plan plan(const Home& home, std::optional<crdt::WallTime> closed_at);
+  // `closed_at` is set while the incident is resolved or withdrawn. The plan refers to `moment`.
+  [[nodiscard]] Plan plan(alerts::Moment& moment, const Home& home,
+                          std::optional<crdt::WallTime> closed_at);
 
  private:
   void plan_end(Plan& plan, const Home& home, const alerts::RequestPages& pages,
@@ -36,7 +36,6 @@ class RequestPager {
              const alerts::PageNeed& need);
 
   PageStore& store_;
-  AlertWatch& watch_;
 };
 
 }  // namespace slack::paging

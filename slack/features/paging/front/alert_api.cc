@@ -349,11 +349,15 @@ class AlertLister {
       return std::nullopt;
     alerts::Assessment assessment = alert.assess(moment_);
     if (!query.state.empty() && state_name(assessment) != query.state) return std::nullopt;
-    return VisibleAlert{std::move(alert), home, service, std::move(assessment)};
+    alert.caption = alerts::caption_of(alert.record.details.value().alert);
+    const bool is_compared = assessment.state == alerts::AlertState::kFiring && !caller_.guest &&
+                             !alert.record.is_hidden();
+    std::string title = is_compared ? listed_name_of(watch_, alert) : alert.caption.name;
+    return VisibleAlert{std::move(alert), home, service, std::move(assessment), std::move(title)};
   }
 
   nlohmann::json render(const VisibleAlert& visible, bool is_whole) {
-    const auto& [alert, incident, service, assessment] = visible;
+    const auto& [alert, incident, service, assessment, title] = visible;
     const alerts::AlertRecord& record = alert.record;
     const alerts::Alert& sent = record.details->alert;
     const auto time = [](const std::optional<crdt::WallTime>& at) {
@@ -361,10 +365,11 @@ class AlertLister {
     };
     const crdt::WallTime closed_at =
         record.end.closed_by.empty() ? crdt::WallTime() : record.end.stored_at;
-    const alerts::Caption caption = alerts::caption_of(sent);
+    const alerts::Caption& caption = alert.caption;
     nlohmann::json out{
         {"id", alerts::alert_id(record.key)},
         {"title", plain_text(caption.name)},
+        {"distinct_title", plain_text(title)},
         {"kind", plain_text(caption.kind)},
         {"summary", or_null(plain_text(caption.summary))},
         {"group", group_id_of(visible)},

@@ -12,6 +12,7 @@ struct VisibleAlert {
   Home home;
   std::string service;
   alerts::Assessment assessment;
+  std::string title;  // Markup. It tells the alert from its namesakes.
 };
 
 struct FoundAlerts {

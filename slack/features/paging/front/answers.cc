@@ -205,7 +205,8 @@ WebPage page_for_ticket(PageStore& store, AlertWatch& watch, const Ticket& ticke
     page.buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
   if (can_steer && briefing.can_escalate)
     page.buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
-  if (can_steer && briefing.needs_answer && !returned_alerts(store.context(), ticket.pages).empty())
+  if (can_steer && briefing.needs_answer && !briefing.is_held &&
+      !returned_alerts(store.context(), ticket.pages).empty())
     page.buttons.push_back(
         {"Hold for " + duration_text(kReturnedAlertHold), "ack" + query + "&do=hold", true});
   if (can_steer && !closable_alerts(store.context(), ticket).empty())
@@ -265,11 +266,14 @@ RouteResponse serve_link(PageStore& store, const OnCallRequest& call, bool answe
   return response;
 }
 
-std::string answer_as(FeatureContext& context, std::string_view value, const RequestOrigin& press) {
+std::string answer_as(const OnCallScope& call, std::string_view value, const RequestOrigin& press) {
+  FeatureContext& context = call.context;
   constexpr std::size_t kAnswerCharsMax = 300;
   const std::size_t colon = value.find(':');
   const auto ticket = valid_ticket(context, value.substr(colon + 1));
   if (!ticket || ticket->user != press.user) return std::string(kInvalidTicket);
+  if (value.starts_with("hold:"))
+    return escaped(hold_returned_alerts(call, ticket->pages), kAnswerCharsMax);
   if (colon != value.npos && !ticket->pages.empty())
     return steer_ticket(context, *ticket, value.substr(0, colon), press.id);
   PageStore store(context);

@@ -12,7 +12,7 @@ namespace slack::paging {
 [[nodiscard]] RouteResponse serve_link(PageStore& store, const OnCallRequest& call, bool answers);
 // For a press of a button whose value is a token, or a command such as `snooze 30m`, a colon and a
 // token. Returns markup for the user.
-[[nodiscard]] std::string answer_as(FeatureContext& context, std::string_view value,
+[[nodiscard]] std::string answer_as(const OnCallScope& call, std::string_view value,
                                     const RequestOrigin& press);
 
 class ProviderAnswers final : public PageAnswers {

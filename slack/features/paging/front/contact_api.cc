@@ -78,7 +78,7 @@ OrDenial<std::string> own_user(const OnCallScope& call, std::string_view named) 
                   "expected a handle, a Slack user id, or `me` for a person who has signed in");
   std::string user = *found;
   if (user != caller.user && caller.role != Role::kOperator) {
-    return Denial(403, "only operators can see or change another person's contacts");
+    return Denial(403, "only operators can do this for another person");
   }
   return user;
 }

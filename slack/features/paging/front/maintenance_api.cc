@@ -5,6 +5,8 @@
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
@@ -59,7 +61,8 @@ std::vector<std::string> firing_in_scope(const OnCallScope& call, const Window& 
       const alerts::AlertDetails& details = alert->record.details.value();
       const std::string& service = alert->route(*config).service;
       if (alert->record.state() == alerts::AlertState::kFiring &&
-          (with_private || !details.is_private) && window.matches(details.window_labels(), service))
+          (with_private || !details.is_private) &&
+          window.matches(details.window_labels(), service, alerts::alert_id(alert->record.key)))
         services.push_back(service);
     }
   }
@@ -190,9 +193,7 @@ std::vector<alerts::AlertRecord> returned_alerts(FeatureContext& context,
     if (!named.is_back || named.count > named.first.size()) continue;
     for (const PagedAlert& alert : named.first) {
       const auto record = alerts::view_record(context, alerts::record_key(alert.id));
-      if (record && record->details && !record->details->is_private &&
-          !record->details->window_labels().empty())
-        records.push_back(*record);
+      if (record && record->details && !record->details->is_private) records.push_back(*record);
     }
   }
   return records;
@@ -206,10 +207,11 @@ std::string hold_returned_alerts(const OnCallScope& call, const std::vector<Page
   for (const alerts::AlertRecord& record : records) {
     const alerts::AlertDetails& details = record.details.value();
     Window window{.id = {}, .start = now, .end = now + kReturnedAlertHold};
-    window.comment = "It kept coming back.";
-    for (const auto& [label, value] : details.window_labels()) {
-      if (!value.empty()) window.match[label].push_back(to_lower(value));
-    }
+    window.comment = plain_text(alerts::caption_of(details.alert).name) + " kept coming back.";
+    window.match[kAlertIdLabel] = {alerts::alert_id(record.key)};
+    // It rings again at another severity.
+    if (const auto severity = label_value(details.window_labels(), "severity"); !severity.empty())
+      window.match["severity"] = {to_lower(severity)};
     if (!details.last_service.empty()) window.services = {details.last_service};
     const auto started = start_window(call, window, pages.front().page, record.key);
     if (!started) return capitalized(started.error().message) + '.';

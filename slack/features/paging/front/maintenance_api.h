@@ -6,8 +6,6 @@
 
 namespace slack::paging {
 
-inline constexpr std::chrono::hours kReturnedAlertHold{8};  // The rest of a night.
-
 // Returns the windows that have not ended.
 [[nodiscard]] OrDenial<std::vector<Window>> open_windows(const OnCallScope& call);
 // Starts a window now, or returns the one that `key` has started. REQUIRES a positive duration.

@@ -93,7 +93,12 @@ class Briefer {
     crdt::WallTime since = page_.start.at;
     if (const auto record = leading_alert()) {
       add_alert(shown_, record->details.value().alert);
-      show_others(alerts::alert_id(record->key));
+      const auto named =
+          std::ranges::find(page_.alerts.first, alerts::alert_id(record->key), &PagedAlert::id);
+      // The page's name for it also has the label that tells it from its namesakes.
+      if (std::string name = plain_text(named->name); name.starts_with(shown_.title))
+        shown_.title = std::move(name);
+      show_others(named->id);
       if (watch_.config() != nullptr) show_state_of(*record);
       since = start_of_firing(*record);
     } else if (!page_.has_alerts && !found_.title.ends_with(found_.text)) {
@@ -105,7 +110,7 @@ class Briefer {
     if (!found_.call.empty()) shown_.facts.push_back({"Call", "Join the call", found_.call});
     shown_.facts.push_back({"Since", time_text(since)});
     shown_.facts.push_back({"Why", narrator_.plain(why_paged(context_, page_, reader_, "were"))});
-    if (briefing_.needs_answer && found_.waiting()) show_next_turn();
+    if (briefing_.needs_answer && found_.waiting() && !briefing_.is_held) show_next_turn();
     return std::move(briefing_);
   }
 
@@ -176,9 +181,12 @@ class Briefer {
       shown_.badges.emplace_back(moment.around().config.settings.severity_label(routing.severity));
     if (!routing.service.empty())
       shown_.badges.push_back(display_name(setup_.reader(), kServiceKeys, routing.service));
-    if (page_.waiting() && !page_.hold) return;
-
     const alerts::Assessment now = moment.assess(record, routing);
+    // A page is held only a moment after its window has begun.
+    briefing_.is_held = page_.alerts.count == 1 && now.silence &&
+                        now.silence->reason == alerts::Silence::Reason::kMaintenance;
+    if (page_.waiting() && !page_.hold && !briefing_.is_held) return;
+
     const auto entry = std::ranges::find(record.pages, page_.id, &alerts::PageEntry::page);
     if (now.state != alerts::AlertState::kFiring) {
       if (page_.alerts.count > page_.alerts.first.size()) return;

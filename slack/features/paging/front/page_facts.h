@@ -14,6 +14,7 @@ struct PageBriefing {
   WebPage page{};  // Without buttons.
   bool needs_answer = false;
   bool can_escalate = false;
+  bool is_held = false;  // By a maintenance window.
 };
 
 // REQUIRES found.page.

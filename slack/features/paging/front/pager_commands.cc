@@ -69,7 +69,7 @@ struct PagerDesk {
   void write_alert(const VisibleAlert& one) {
     const alerts::AlertRecord& record = one.alert.record;
     const std::string start = alerts::alert_id(record.key).substr(0, kRepliedIdChars);
-    const std::string title = plain_text(alerts::alert_name(record.details.value().alert));
+    const std::string title = plain_text(one.title);
     out.line(crdt::concat("`", start, "` ", replied_markup(title),
                           one.service.empty() ? "" : " (" + entries.service(one.service) + ')',
                           ": ", alert_state_markup(context, one.assessment)));

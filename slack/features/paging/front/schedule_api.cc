@@ -252,9 +252,11 @@ RouteResponse forecast_response(const OnCallRequest& call, const Policy& policy)
     if (!people.empty()) round += policy.steps.at(steps.size()).wait;
     steps.push_back({{"after_seconds", after.count()}, {"people", people}});
   }
+  const std::string fallback = call.setup.safeguards().fallback_target();
+  const bool has_fallback = fallback != kOperatorsTarget || call.setup.reaches_anyone(fallback);
   return json_response({{"steps", std::move(steps)},
                         {"round_seconds", round.count()},
-                        {"fallback", text_or_null(call.setup.safeguards().fallback)}});
+                        {"fallback", text_or_null(has_fallback ? fallback : "")}});
 }
 
 // Returns a schedule in the spelling that `muster apply` would store.

@@ -96,13 +96,16 @@ std::set<Home> AlertWatch::changed(const std::string& key) {
   if (const auto known = alerts_.extract(key)) {
     names.insert(known.mapped().record.current().incident);
     names.merge(former_incidents(known.mapped().record));
+    forget_name(known.mapped());
   }
   firing_keys_.erase(key);
+  unread_keys_.erase(key);
   if (record->details) {
     const std::string& incident = record->current().incident;
     names.insert(incident);
     if (record->firing()) {
       firing_keys_.insert(key);
+      unread_keys_.insert(key);
       index_.add({incident, key});
       for (const std::string& former : former_incidents(*record)) index_.add({former, key});
       context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
@@ -124,8 +127,15 @@ crdt::Result<WatchedAlert*> AlertWatch::watched(const std::string& key) {
   firing_keys_.insert(key);
   alerts::Alert& alert = record->details->alert;
   alerts::Caption caption = alerts::caption_of(alert);
+  keys_by_name_[caption.name].insert(key);
   alert = {.id = alert.id, .labels = std::move(alert.labels), .since = alert.since};
   return &alerts_.emplace(key, WatchedAlert{*std::move(record), std::move(caption)}).first->second;
+}
+
+void AlertWatch::forget_name(const WatchedAlert& alert) {
+  std::set<std::string>& keys = keys_by_name_[alert.caption.name];
+  keys.erase(alert.record.key);
+  if (keys.empty()) keys_by_name_.erase(alert.caption.name);
 }
 
 IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
@@ -161,7 +171,12 @@ void AlertWatch::set_active(const Home& incident, bool is_active) {
     // An alert that has moved may be waiting for a page in its new incident.
     const auto known = alerts_.find(one.key);
     if (known == alerts_.end() || known->second.needs_page_since) continue;
-    if (known->second.record.state() != alerts::AlertState::kFiring) firing_keys_.erase(one.key);
+    if (known->second.record.state() == alerts::AlertState::kFiring) {
+      unread_keys_.insert(one.key);
+    } else {
+      firing_keys_.erase(one.key);
+    }
+    forget_name(known->second);
     alerts_.erase(known);
   }
 }
@@ -181,10 +196,11 @@ const std::set<std::string>& AlertWatch::firing_keys() {
   for (const Home& id : active_incidents()) {
     for (alerts::AlertIndex::Row& row : index_.rows_of(id)) firing_keys_.insert(std::move(row.key));
   }
+  unread_keys_ = firing_keys_;
   return firing_keys_;
 }
 
-WatchedAlerts AlertWatch::namesakes_of(const WatchedAlerts& alerts) {
+WatchedAlerts AlertWatch::namesakes_of(const WatchedAlerts& alerts, std::size_t limit) {
   if (latest_config_ == nullptr) return {};
   std::set<std::string_view> keys;
   std::map<std::string_view, std::set<std::string>> services;  // By name.
@@ -192,17 +208,19 @@ WatchedAlerts AlertWatch::namesakes_of(const WatchedAlerts& alerts) {
     keys.insert(alert->record.key);
     services[alert->caption.name].insert(alert->route(*latest_config_).service);
   }
+  std::ignore = firing_keys();
+  for (const std::string& key : std::exchange(unread_keys_, {})) std::ignore = watched(key);
   WatchedAlerts found;
-  for (const std::string& key : firing_keys()) {
-    if (found.size() == alerts::kNamesakesMax) break;
-    const auto read = watched(key);
-    if (!read || *read == nullptr) continue;
-    WatchedAlert& other = **read;
-    const auto same = services.find(other.caption.name);
-    if (same != services.end() && !keys.contains(key) &&
-        other.record.state() == alerts::AlertState::kFiring &&
-        same->second.contains(other.route(*latest_config_).service))
-      found.push_back(&other);
+  for (const auto& [name, owners] : services) {
+    const auto named = keys_by_name_.find(std::string(name));
+    if (named == keys_by_name_.end()) continue;
+    for (const std::string& key : named->second) {
+      if (found.size() == limit) return found;
+      WatchedAlert& other = alerts_.at(key);
+      if (!keys.contains(key) && other.record.state() == alerts::AlertState::kFiring &&
+          owners.contains(other.route(*latest_config_).service))
+        found.push_back(&other);
+    }
   }
   return found;
 }
@@ -246,7 +264,7 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
     for (WatchedAlert* alert : paging) {
       const alerts::Assessment assessment = alert->assess(now);
       if (assessment.attention == alerts::Attention::kNone) continue;
-      names.push_back((is_public ? public_name_of(*alert) : kHiddenAlertName) + " (" +
+      names.push_back((is_public ? listed_name_of(*this, *alert) : kHiddenAlertName) + " (" +
                       std::string(name_of(assessment.attention)) + ')');
     }
   }
@@ -288,7 +306,7 @@ bool AlertWatch::describe(FoundPage& found) {
     return record && record->details && page.alerts.count == page.alerts.first.size() &&
            now.around().maintenance.covering(
                record->details->window_labels(),
-               latest_config_->renames.present_service(record->details->last_service),
+               latest_config_->renames.present_service(record->details->last_service), alert.id,
                std::max(now.around().now, page.start.at), page.ended_windows) != nullptr;
   };
   return is_needed || !members.is_complete || !std::ranges::all_of(unknown, is_held);

@@ -69,7 +69,8 @@ class AlertWatch {
 
   // Returns the firing alerts, other than these, that have the name and the service of one of
   // them. They are valid for as long as those of alerts_in().
-  [[nodiscard]] std::vector<WatchedAlert*> namesakes_of(const std::vector<WatchedAlert*>& alerts);
+  [[nodiscard]] std::vector<WatchedAlert*> namesakes_of(const std::vector<WatchedAlert*>& alerts,
+                                                        std::size_t limit);
 
   // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
   // is only called that.
@@ -83,6 +84,7 @@ class AlertWatch {
  private:
   // Returns nullptr unless the alert fires. Fails while its record is corrupt.
   [[nodiscard]] crdt::Result<WatchedAlert*> watched(const std::string& key);
+  void forget_name(const WatchedAlert& alert);
   [[nodiscard]] const std::set<std::string>& policies_in(const Home& home);
 
   FeatureContext& context_;
@@ -91,6 +93,9 @@ class AlertWatch {
   std::uint64_t routed_generation_ = 0;
   std::map<std::string, WatchedAlert> alerts_;  // By key.
   std::set<std::string> firing_keys_;
+  // The keys of `alerts_` by the alerts' names, and the firing keys that may not be among them.
+  std::map<std::string, std::set<std::string>> keys_by_name_;
+  std::set<std::string> unread_keys_;
   // What the alerts of a home can page. An entry lasts until they are next read or routed.
   std::map<Home, std::set<std::string>> policies_;
   bool has_all_keys_ = false;

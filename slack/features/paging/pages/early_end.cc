@@ -43,10 +43,20 @@ std::set<std::string_view> providers_in_outage(const Page& page) {
   return names;
 }
 
-// Returns the steps of the policy after which this page of the fallback has begun.
-std::vector<PolicyStep> steps_before_fallback(const Page& page, OnCallSetup& setup) {
+std::string fallback_after(const Home& home, const Page& page, OnCallSetup& setup) {
+  if (page.alerts.is_fallback || page.alerts.is_handover) return {};
+  if (!page.has_alerts) return alerts::fallback_of_request(page.start, setup);
+  return alerts::fallback_for(setup.safeguards(),
+                              {.policies = {page.start.target}, .service = home.service()});
+}
+
+// Returns the steps of the fallback after this page, or of the policy before it.
+std::vector<PolicyStep> other_part_of_chain(const Home& home, const Page& page,
+                                            OnCallSetup& setup) {
+  if (!page.alerts.is_fallback)
+    return setup.policy_for(fallback_after(home, page, setup)).value_or(Policy()).steps;
   FeatureContext* context = setup.peer().context;
-  if (!page.alerts.is_fallback || context == nullptr) return {};
+  if (context == nullptr) return {};
   if (page.alerts.first.empty())
     return setup.policy_for(page.start.requested).value_or(Policy()).steps;
   const auto record =
@@ -70,14 +80,8 @@ std::vector<PolicyStep> remaining_steps(const Page& page, const Policy& policy) 
 }
 
 std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page, OnCallSetup& setup) {
-  if (page.alerts.is_fallback || page.alerts.is_handover) return {};
-  const std::string fallback =
-      page.has_alerts ? alerts::fallback_for(setup.safeguards(), {.policies = {page.start.target},
-                                                                  .service = home.service()})
-                      : alerts::fallback_of_request(page.start, setup);
-  if (fallback.empty() || fallback == page.start.target ||
-      (fallback == kOperatorsTarget && !setup.reaches_anyone(fallback)))
-    return {};
+  const std::string fallback = fallback_after(home, page, setup);
+  if (!setup.falls_back(page.start.target, fallback)) return {};
   return setup.policy_for(fallback).value_or(Policy()).steps;
 }
 
@@ -98,7 +102,8 @@ std::set<std::string> last_resort(const Home& home, const Page& page, const Poli
     if (std::ranges::any_of(split_names(some.people), is_enough)) return {};
   }
   std::set<std::string> absent;
-  for (const std::vector<PolicyStep>& steps : {policy.steps, steps_before_fallback(page, setup)}) {
+  for (const std::vector<PolicyStep>& steps :
+       {policy.steps, other_part_of_chain(home, page, setup)}) {
     for (const PolicyStep& step : steps) {
       for (const std::string& user : setup.people_in(step, now)) {
         if (absent.size() < kLastResortPeopleMax && setup.is_away(user, now) && can_hear(user))

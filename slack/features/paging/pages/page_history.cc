@@ -64,7 +64,8 @@ std::string why_page_begins(FeatureContext& context, const alerts::AlertRecord& 
         return one.policy == need.policy && !one.is_fallback && record.is_this_firing(one.version);
       });
   if (entry.continues_move) return "The alert has moved, and its escalation goes on.";
-  if (last != record.pages.rend() && last->progress() != nullptr && last->progress()->hold)
+  if (last != record.pages.rend() && last->progress() != nullptr && last->progress()->hold &&
+      last->version.severity == entry.version.severity)
     return "Maintenance has ended.";
   if (need.begins_again) return "The alert was reported again after it was closed.";
   if (need.rerouted_at != crdt::WallTime()) return "The alert takes another route at this hour.";

@@ -10,7 +10,7 @@
 namespace slack::paging {
 
 alerts::Headline headline_of(AlertWatch& watch, const WatchedAlerts& alerts, std::size_t total,
-                             bool is_public) {
+                             bool is_public, std::size_t namesakes_max) {
   const alerts::Caption hidden{kHiddenAlertName, kHiddenAlertName};
   const Labels none;
   const auto captioned = [&](const WatchedAlerts& some) {
@@ -23,7 +23,8 @@ alerts::Headline headline_of(AlertWatch& watch, const WatchedAlerts& alerts, std
     }
     return shown;
   };
-  return alerts::headline_of(captioned(alerts), total, captioned(watch.namesakes_of(alerts)));
+  return alerts::headline_of(captioned(alerts), total,
+                             captioned(watch.namesakes_of(alerts, namesakes_max)));
 }
 
 PageText text_of_alerts(AlertWatch& watch, const WatchedAlerts& alerts, std::size_t total,
@@ -38,6 +39,11 @@ PageText text_of_alerts(AlertWatch& watch, const WatchedAlerts& alerts, std::siz
       text += '\n' + (alerts.size() > 1 ? headline.names.front() + '\n' : "") + details;
   }
   return {std::move(headline), std::move(text)};
+}
+
+std::string listed_name_of(AlertWatch& watch, WatchedAlert& alert) {
+  constexpr std::size_t kListedNamesakesMax = 10;
+  return headline_of(watch, {&alert}, 1, true, kListedNamesakesMax).names.front();
 }
 
 std::string title_for(FeatureContext& context, const Settings& settings,

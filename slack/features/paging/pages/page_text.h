@@ -20,9 +20,12 @@ struct PageText {
 // For a page about these of its `total` alerts. With `is_public`, it is for everyone who can see
 // the incident. Both REQUIRE at least one alert.
 [[nodiscard]] alerts::Headline headline_of(AlertWatch& watch, const WatchedAlerts& alerts,
-                                           std::size_t total, bool is_public);
+                                           std::size_t total, bool is_public,
+                                           std::size_t namesakes_max = alerts::kNamesakesMax);
 [[nodiscard]] PageText text_of_alerts(AlertWatch& watch, const WatchedAlerts& alerts,
                                       std::size_t total, bool is_public);
+// Returns its public name for a list. That is told from fewer namesakes, as a list can be long.
+[[nodiscard]] std::string listed_name_of(AlertWatch& watch, WatchedAlert& alert);
 
 // Puts the alerts' highest severity and their service before `what`. REQUIRES that they are routed.
 [[nodiscard]] std::string title_for(FeatureContext& context, const Settings& settings,

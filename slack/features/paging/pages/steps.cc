@@ -1,7 +1,6 @@
 #include "slack/features/paging/pages/steps.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
@@ -36,22 +35,6 @@ bool ends_empty_round(const Page& page, const Policy& policy) {
 void record_for_page(Draft& draft, const Page& page, EventType type, std::string text = {}) {
   draft.record(
       {.type = type, .subject = page.start.target, .after = std::move(text), .page = page.id});
-}
-
-// By page.
-std::map<const Page*, std::set<std::string>> newcomers_to(const std::vector<const Page*>& pages,
-                                                          OnCallSetup& setup) {
-  std::set<std::string> rung;
-  for (const Page* page : pages) rung.insert_range(page->people());
-  std::map<const Page*, std::set<std::string>> found;
-  for (const Page* page : pages) {
-    if (page->alerts.is_quiet || page->people().empty()) continue;
-    for (const std::string& user :
-         newcomers_of(*page, policy_of(*page, setup), setup, setup.peer().now)) {
-      if (rung.insert(user).second) found[page].insert(user);
-    }
-  }
-  return found;
 }
 
 std::vector<PolicyStep> rest_of_chain(const Home& home, const Page& page, const Policy& policy,
@@ -185,12 +168,23 @@ void begin_next_step(PageStore& store, const Home& incident, const Page& page, c
   if (is_stored && !people.empty()) store_turn(store.context(), policy.step(number), people);
 }
 
-void add_newcomers(PageStore& store, const Home& home, const std::vector<const Page*>& pages,
-                   OnCallSetup& setup) {
-  const auto found = newcomers_to(pages, setup);
+Newcomers newcomers_to(const std::vector<const Page*>& pages, OnCallSetup& setup) {
+  std::set<std::string> rung;
+  for (const Page* page : pages) rung.insert_range(page->people());
+  Newcomers found;
   for (const Page* page : pages) {
-    if (!found.contains(page)) continue;
-    const std::set<std::string>& people = found.at(page);
+    if (page->alerts.is_quiet || page->people().empty()) continue;
+    std::set<std::string> people =
+        newcomers_of(*page, policy_of(*page, setup), setup, setup.peer().now);
+    std::erase_if(people, [&](const std::string& user) { return !rung.insert(user).second; });
+    if (!people.empty()) found.emplace_back(page, std::move(people));
+  }
+  return found;
+}
+
+void add_newcomers(PageStore& store, const Home& home, const Newcomers& newcomers,
+                   OnCallSetup& setup) {
+  for (const auto& [page, people] : newcomers) {
     const PageJoin join{setup.peer().now, static_cast<std::uint32_t>(page->steps.size() - 1)};
     const bool is_stored = store.change(
         home, page_path(page->id, "joined", join_names(people)), kPagerActor, [&](Draft& draft) {
@@ -199,10 +193,6 @@ void add_newcomers(PageStore& store, const Home& home, const std::vector<const P
         });
     if (is_stored) note_newcomers(store.context(), *page, policy_of(*page, setup), people, setup);
   }
-}
-
-bool has_newcomers(const std::vector<const Page*>& pages, OnCallSetup& setup) {
-  return !newcomers_to(pages, setup).empty();
 }
 
 PageStart start_for(const alerts::PageNeed& need, std::string text) {

@@ -4,6 +4,8 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/oncall/setup.h"
@@ -26,11 +28,12 @@ namespace slack::paging {
 void begin_next_step(PageStore& store, const Home& incident, const Page& page, const Policy& policy,
                      OnCallSetup& setup, crdt::WallTime time);
 
-// Notifies the newcomers to the pages of one round at once, each through one of them. `pages` are
-// in the order of their start.
-void add_newcomers(PageStore& store, const Home& home, const std::vector<const Page*>& pages,
+// Whom each page must notify at once, because they have taken a place in a step that has begun.
+using Newcomers = std::vector<std::pair<const Page*, std::set<std::string>>>;
+// `pages` are those of one round, in the order of their start. Each person gets one of them.
+[[nodiscard]] Newcomers newcomers_to(const std::vector<const Page*>& pages, OnCallSetup& setup);
+void add_newcomers(PageStore& store, const Home& home, const Newcomers& newcomers,
                    OnCallSetup& setup);
-[[nodiscard]] bool has_newcomers(const std::vector<const Page*>& pages, OnCallSetup& setup);
 
 // Returns the fields that `need` decides.
 [[nodiscard]] PageStart start_for(const alerts::PageNeed& need, std::string text);

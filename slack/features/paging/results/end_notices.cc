@@ -66,7 +66,9 @@ void EndNotices::examine(const std::string& key) {
   };
   for (const std::string& user : people_who_missed(context_, firing)) {
     MissedNotice& missed = bundle_of(user).missed;
-    if (++missed.count <= kEndedAlertsNamedMax) missed.alerts.push_back(alert);
+    if (++missed.count > kEndedAlertsNamedMax) continue;
+    missed.alerts.push_back(alert);
+    missed.titles.push_back(title);
   }
   for (const std::string& user : woken) {
     Bundle& bundle = bundle_of(user);

@@ -34,13 +34,14 @@ std::vector<MissedNotice> sweep_missed_notices(FeatureContext& context) {
 std::optional<NoticeContent> compose_missed(FeatureContext& context, const MissedNotice& notice,
                                             const std::string& time) {
   std::vector<std::string> titles;
-  for (const std::string& alert : notice.alerts) {
-    const auto history = alerts::load_alert_history(context, alert);
+  for (std::size_t i = 0; i < notice.alerts.size(); ++i) {
+    const auto history = alerts::load_alert_history(context, notice.alerts[i]);
     if (!history || history->firings.empty()) continue;
     const alerts::AlertFiring& firing = history->firings.back();
     if (!firing.ended || *firing.ended > notice.at + std::chrono::minutes(1)) continue;
     const bool is_public = privacy_of_firing(context, firing) == Privacy::kPublic;
-    titles.push_back(is_public ? firing.heading.title : "A private alert");
+    const std::string& title = i < notice.titles.size() ? notice.titles[i] : firing.heading.title;
+    titles.push_back(is_public ? title : "A private alert");
   }
   if (titles.empty()) return std::nullopt;
   const std::size_t count = notice.count - notice.alerts.size() + titles.size();

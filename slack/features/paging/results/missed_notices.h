@@ -21,8 +21,11 @@ struct MissedNotice {
   std::string user;
   std::vector<std::string> alerts;  // The ids of the first few.
   std::size_t count = 0;
+  std::vector<std::string> titles{};  // Of `alerts`. Absent in the rows of release 0.6.0.
 
-  static auto fields(auto& self) { return std::tie(self.at, self.user, self.alerts, self.count); }
+  static auto fields(auto& self) {
+    return std::tie(self.at, self.user, self.alerts, self.count, self.titles);
+  }
 };
 
 void send_missed_notice(FeatureContext& context, Outboxes& outboxes, const MissedNotice& notice);

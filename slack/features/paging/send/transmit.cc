@@ -176,6 +176,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
         {is_service ? "" : one.incident.name(), ticket.pages.back().page,
          is_service ? present_name(reader, kServiceKeys, one.incident.service()) : ""});
     notification.is_urgent = !one.page || !one.page->alerts.is_quiet;
+    notification.is_back |= one.page && one.page->alerts.is_back;
   }
   for (const FoundPage& one : content.unanswered)
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});

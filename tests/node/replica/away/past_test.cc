@@ -180,6 +180,31 @@ TEST_F(PastShifts, AFileThatReplacesWhoIsOnCallIsARiskWhoseEditAvoidsIt) {
   EXPECT_EQ(on_call(57), "P-pam");
 }
 
+TEST_F(PastShifts, ATurnAlsoRunsUnderAnOverride) {
+  team.write("POST", "/schedules/days/overrides", {{"person", "oli"}, {"end", day(37)}});
+  json file = with_pam();
+  const std::vector<std::string> risks = risks_in(file);
+  ASSERT_THAT(risks, ElementsAre(HasSubstr("whose turn it is in layers[0], from Mia to Lou")));
+  file["schedules"] = rotation({"lou", "mia", "ned", "oli"})["schedules"];
+  file["schedules"]["days"]["layers"][0]["edits"].push_back(edit_in(risks.front()));
+  EXPECT_THAT(risks_in(file), IsEmpty());
+}
+
+TEST_F(PastShifts, TheRiskAlsoPrintsTheStoredEditsThatTheFileLacks) {
+  json file = rotation({"lou", "mia", "ned", "oli"});
+  json edited = file;
+  edited["schedules"]["days"]["layers"][0]["edits"] = {
+      {{"at", day(8)}, {"participants", {"mia", "ned", "oli"}}}};
+  team.apply(edited);
+  const std::vector<std::string> risks = risks_in(file);
+  ASSERT_THAT(risks, SizeIs(1));
+  const std::size_t start = risks[0].find('{');
+  file["schedules"]["days"]["layers"][0]["edits"] =
+      json::parse('[' + risks[0].substr(start, risks[0].rfind('}') + 1 - start) + ']');
+  EXPECT_THAT(file["schedules"]["days"]["layers"][0]["edits"], SizeIs(2));
+  EXPECT_THAT(risks_in(file), IsEmpty());
+}
+
 TEST_F(PastShifts, TheEditThatRemovesWhoIsOnCallWaitsForTheHandoff) {
   const std::vector<std::string> risks = risks_in(rotation({"lou", "ned", "oli"}));
   ASSERT_THAT(risks, SizeIs(1));

@@ -92,16 +92,59 @@ TEST_F(OneChain, AFallToASeverityThatIsNotUrgentWakesNobodyElse) {
 }
 
 TEST_F(OneChain, TheLinkOfAnAlertThatIsBackStartsAWindowForItAlone) {
-  team.trigger("Disk");
+  const auto fire = [&](const char* key, const char* title, const char* severity = "error") {
+    team.send_body(json{{"key", key}, {"title", title}, {"severity", severity}}.dump());
+  };
+  fire("first", "Disk*");
   EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body, Not(HasSubstr("do=hold")));
-  team.recover("Disk");
-  team.trigger("Disk");
+  team.recover("first");
+  fire("first", "Disk*");
   const std::string link = team.last("ntfy").link();
   EXPECT_THAT(team.open("GET", link).body, HasSubstr("do=hold"));
-  EXPECT_THAT(team.open("POST", link + "&do=hold", 1).body, HasSubstr("window holds it"));
+  EXPECT_THAT(team.open("POST", link + "&do=hold", 1).body,
+              AllOf(HasSubstr("window holds it"), Not(HasSubstr("do=hold")),
+                    Not(HasSubstr("You are being paged"))));
+  const auto attentions = [&] {
+    std::multiset<std::string> all;
+    for (const json& alert : team.read("/alerts")["alerts"])
+      all.insert(alert.value("attention", ""));
+    return all;
+  };
+  fire("second", "Disk*");
+  fire("third", "Disk 2");
+  EXPECT_THAT(attentions(), ElementsAre("escalating", "escalating", "muted"));
+  fire("first", "Disk*", "critical");
+  EXPECT_THAT(attentions(), ElementsAre("escalating", "escalating", "escalating"));
+  EXPECT_THAT(team.last("ntfy").text(), Not(HasSubstr("Maintenance has ended")));
+}
+
+TEST_F(OneChain, AnOperatorWhoIsAwayRingsOnlyIfNobodyElseCanBeReached) {
+  const json away{{{"start", "2020-01-01"}, {"end", "2090-01-01"}}};
+  team.apply(
+      {{"safeguards", json::object()},
+       {"people",
+        {{"U3",
+          {{"operator", true}, {"away", away}, {"contacts", {{{"sms", "+15005550003"}}}}}}}}});
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}], "wait": "1m"}]})");
+  team.trigger("Disk");
+  team.wait(3min);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  take_ntfy_down();
   team.trigger("Queue");
-  EXPECT_EQ(team.listed("Disk")["silence"]["reason"], "maintenance");
-  EXPECT_EQ(team.listed("Queue")["attention"], "escalating");
+  team.wait(2min);
+  EXPECT_THAT(team.news(), Contains("sms +15005550003"));
+}
+
+TEST_F(OneChain, ThePreviewOfAPolicyHasTheDefaultFallbackInPlaceOfThoseWhoAreAway) {
+  const json away{{{"start", "2020-01-01"}, {"end", "2090-01-01"}}};
+  team.apply({{"safeguards", json::object()},
+              {"people",
+               {{"U1", {{"away", away}, {"contacts", {{{"ntfy", "ann"}}}}}},
+                {"U3", {{"operator", true}, {"contacts", {{{"ntfy", "cy"}}}}}}}}});
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}]}]})");
+  const json preview = team.read("/policies/checkout/on-call");
+  EXPECT_EQ(preview["fallback"], "Operators");
+  EXPECT_THAT(preview["steps"][0]["people"], IsEmpty());
 }
 
 TEST_F(OneChain, EachOfTwoAlertsTriesEveryoneWhoTakesTurns) {

@@ -267,6 +267,11 @@ TEST(OwnPages, TheButtonsOfADirectMessageAnswerItsPage) {
   team.trigger("Queue");
   press("Escalate");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
+  team.trigger("Cache");
+  team.recover("Cache");
+  team.trigger("Cache");
+  press("Hold for 8 h");
+  EXPECT_EQ(team.listed("Cache")["silence"]["reason"], "maintenance");
 }
 
 TEST(OwnPages, OnlyRespondersAndMembersRunCommands) {

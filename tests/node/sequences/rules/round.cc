@@ -26,12 +26,12 @@ Round::Round(std::string alert, Places steps, const Places& fallback)
   places_.append_range(fallback);
 }
 
-// Rule 2. Those who are away ring only if the chain can reach nobody else. Once it has come to the
-// fallback, nobody else is left.
+// Rule 2. Those who are away ring only if the chain can reach nobody else. A fallback that has
+// begun to ring goes on to its end.
 Person Round::person_in(const World& world, const std::string& place) const {
   const bool reaches_nobody = std::ranges::all_of(
       places_, [&](const std::string& one) { return world.rota.person_in(one).empty(); });
-  const bool is_fallback = fallback_steps_ > 0 && place == places_.back();
+  const bool is_fallback = fallback_steps_ > 0 && place == places_.back() && has_fallen_back_;
   const Person person = world.rota.person_in(place, reaches_nobody || is_fallback);
   return person == sender ? "" : person;
 }
@@ -87,6 +87,7 @@ void Round::begin_next_step(World& world, const Person& skipped) {
     if (!has_next_step()) return;
     people_.push_back(next_person(world));
     if (people_.back().empty() || (people_.back() == skipped && has_others)) continue;
+    has_fallen_back_ = people_.size() + fallback_steps_ > places_.size();
     ring_for_step(world, people_.back());
     next_at_ = world.now + kStepWait;
   }
@@ -105,6 +106,7 @@ void Round::follow_places(World& world) {
     const Person person = person_in(world, places_[step]);
     if (std::exchange(people_[step], person) == person) continue;
     world.follow(3);
+    has_fallen_back_ |= !person.empty() && step + fallback_steps_ >= places_.size();
     if (!person.empty() && !has_rung(person)) ring_for_step(world, person);
   }
   const bool has_place = std::ranges::contains(people_, "ann");
@@ -132,7 +134,7 @@ void Round::add_thresholds(Thresholds& thresholds) const {
 }
 
 std::string Round::state() const {
-  std::string text;
+  std::string text = has_fallen_back_ ? "fallback " : "";
   for (const auto& [due, is_required] : delayed_) text += is_required ? "due " : "dropped ";
   for (const std::string& place : places_) text += place + ',';
   for (const Person& person : people_) text += person + ';';

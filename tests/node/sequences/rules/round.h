@@ -59,6 +59,7 @@ class Round {
   Places passed_to_;         // Some of those.
   std::string first_place_;  // Of the policy.
   std::size_t fallback_steps_;
+  bool has_fallen_back_ = false;
   std::vector<Person> people_;  // Who has the place of each step that has begun.
   std::set<Person> rung_;
   Time next_at_ = kNever;

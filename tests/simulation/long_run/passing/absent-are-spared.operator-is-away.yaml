@@ -1,4 +1,4 @@
-# Ann does not answer, and the only operator is away. Nobody else is left in the chain.
+# Ann does not answer, and the only operator is away.
 length: 3h
 setup:
   people: {ann: {contacts: [{ntfy: ann}]}, cy: {operator: true, contacts: [{ntfy: cy}]}}
