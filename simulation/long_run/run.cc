@@ -62,6 +62,7 @@ class LongRun {
     const Time next_event = pending_.empty() ? Time::max() : pending_.begin()->first;
     peer_.advance_to(std::min({next_look, next_event, monitors_.next_due(), operator_.starts_at(),
                                providers_.next_report_at()}));
+    rota_.update();
     take_messages();
     ledger_.advance(peer_.now());
     if (operator_.starts_at() <= peer_.now()) peer_.start();
@@ -200,9 +201,9 @@ class LongRun {
       reach_.note_use(message);
       const std::vector<std::string> named = ledger_.problems_in(message.text);
       // Only alerts have histories.
-      const bool is_from_person =
-          pages_.note(message) && named.empty() && !counts_others(message.text);
-      if (!is_from_person) history_.note(message);
+      const bool has_request = pages_.note(message);
+      const bool is_from_person = has_request && named.empty() && !counts_others(message.text);
+      if (!is_from_person) history_.note(message, !named.empty() || !has_request);
       if (is_from_person || is_self_page(message)) {
         rings_.check(message, {});
         duties_.check(message, {});

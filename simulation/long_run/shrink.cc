@@ -62,6 +62,12 @@ bool drop_unknown_names(Story& story) {
                               [&](const auto& one) { return names.check(one.second).has_value(); });
 }
 
+// Does nothing unless the event is an edit.
+void add_to_setup(Story& story, const Event& event) {
+  if (event.verb == Verb::kApply) story.setup.merge_patch(event.value);
+  if (event.verb == Verb::kRename) story.setup = with_renamed(story.setup, event.what, event.with);
+}
+
 class StoryShrinker {
  public:
   StoryShrinker(Outcome failed, Promise promise) : best_(std::move(failed)), promise_(promise) {
@@ -70,11 +76,12 @@ class StoryShrinker {
 
   Outcome shrink() {
     keep_what_is_near();
+    keep_what_is_recent();
     for (Story before; before != best_.story;) {
       before = best_.story;
       remove_events();
       move_edits_into_setup();
-      remove_idle_time();
+      remove_idle_time(best_.story.events.size());
       remove_unused_problems();
       remove_setup_parts();
     }
@@ -115,6 +122,19 @@ class StoryShrinker {
     keeps(story);
   }
 
+  // Most also need only the last hours, and a run without the weeks before is faster again.
+  void keep_what_is_recent() {
+    for (const Duration kept : std::initializer_list<Duration>{3h, 30h, 100h}) {
+      Story story = best_.story;
+      const Time since = story.length - kept;
+      for (const Event& event : std::exchange(story.events, {})) {
+        event.at < since ? add_to_setup(story, event) : story.events.push_back(event);
+      }
+      if (keeps(story)) break;
+    }
+    remove_idle_time(1);
+  }
+
   void remove_events() {
     for (std::size_t size = std::max<std::size_t>(1, best_.story.events.size() / 2); size > 0;
          size /= 2) {
@@ -133,17 +153,15 @@ class StoryShrinker {
       Story story = best_.story;
       const auto event = story.events.begin() + static_cast<std::ptrdiff_t>(i);
       const bool is_edit = event->verb == Verb::kApply || event->verb == Verb::kRename;
-      if (event->verb == Verb::kApply) story.setup.merge_patch(event->value);
-      if (event->verb == Verb::kRename)
-        story.setup = with_renamed(story.setup, event->what, event->with);
+      add_to_setup(story, *event);
       story.events.erase(event);
       if (!is_edit || !keeps(story)) ++i;
     }
   }
 
-  // Whole weeks and days keep the shifts and the hours.
-  void remove_idle_time() {
-    for (std::size_t i = 0; i < best_.story.events.size(); ++i) {
+  // Before each of the first `count` events. Whole weeks and days keep the shifts and the hours.
+  void remove_idle_time(std::size_t count) {
+    for (std::size_t i = 0; i < count; ++i) {
       for (const Duration unit : std::initializer_list<Duration>{1s, 168h, 24h, 1h}) {
         Story story = best_.story;
         if (i >= story.events.size()) return;

@@ -68,10 +68,12 @@ std::vector<Answers::Target> Answers::covered_by(const std::string& reply,
   const bool is_vague = counts_others(reply) || says(reply, "A private alert");
   std::vector<Target> targets = is_vague ? told_to(person) : std::vector<Target>();
   const std::vector<std::string> named = ledger_.problems_in(reply);
+  // One of Muster's own alerts names a heartbeat whose service is missing.
+  const bool is_clear = named.size() == 1 && !says(reply, " is for the service ");
   for (const std::string& problem : named) {
     const AlertFacts& alert = ledger_.known.alerts.at(problem);
     const auto told = alert.told.find(person);
-    const bool is_sure = named.size() == 1 && told != alert.told.end() && told->second.is_alone &&
+    const bool is_sure = is_clear && told != alert.told.end() && told->second.is_alone &&
                          told->second.version.firing == alert.version.firing;
     targets.push_back({problem, is_sure ? told->second.version : alert.version, is_sure});
   }

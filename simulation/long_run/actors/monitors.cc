@@ -158,6 +158,12 @@ void Monitors::send(Topic& topic) {
 void Monitors::record(const Topic& topic, const std::vector<std::string>& firing) {
   const Time now = peer_.now();
   const Format format = story_.senders.at(topic.sender).format;
+  // A delivery that has only new alerts could be from a second Alertmanager with the same token.
+  const bool has_known_alert = std::ranges::any_of(topic.problems, [&](const std::string& name) {
+    const State& state = states_[name];
+    return state.reported && !ledger_.known.alerts.at(name).was_dropped &&
+           (state.owes_resolution || std::ranges::contains(firing, name));
+  });
   for (const std::string& name : topic.problems) {
     State& state = states_[name];
     AlertFacts& alert = ledger_.known.alerts.at(name);
@@ -172,8 +178,11 @@ void Monitors::record(const Topic& topic, const std::vector<std::string>& firing
       state.reported = true;
       alert.dated = state.since;
     } else if (format == Format::kAlertmanager && !was_resolved) {
+      Time& doubted_until = doubted_until_[topic.sender];
+      if (alert.is_firing && !alert.group_ended_at && !has_known_alert) doubted_until = now + 72h;
       alert.was_dropped = true;
-      if (firing.empty() && !alert.group_ended_at) alert.group_ended_at = now;
+      if (firing.empty() && !alert.group_ended_at && now > doubted_until)
+        alert.group_ended_at = now;
     } else {
       ledger_.resolve(name, now);
       state.reported = false;

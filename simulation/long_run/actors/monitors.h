@@ -58,6 +58,7 @@ class Monitors {
   Peer& peer_;
   std::map<std::string, Token> tokens_;        // By sender.
   std::map<std::string, Time> stalled_until_;  // By sender.
+  std::map<std::string, Time> doubted_until_;  // By sender. Its omissions prove nothing.
   std::map<std::string, State> states_;        // By problem.
   std::vector<Topic> topics_;
 };

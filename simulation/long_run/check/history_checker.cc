@@ -32,14 +32,16 @@ struct HistoryCount {
 
 }  // namespace
 
-void HistoryChecker::note(const Message& message) {
+void HistoryChecker::note(const Message& message, bool has_alert) {
   const bool has_no_link =
       message.provider == "slack" || message.provider == "voice" || message.provider == "pagerduty";
   const bool is_accepted = message.result == Message::Result::kDelivered || message.is_lost;
   if (!is_accepted || (!message.offers_answer() && !has_no_link)) return;
   const auto owner = ledger_.staff.responders.find(ledger_.staff.owner_of(message.contact()));
-  received_.emplace(std::chrono::floor<std::chrono::seconds>(message.at), message.provider,
-                    owner == ledger_.staff.responders.end() ? "" : owner->second.id);
+  const Sent sent{std::chrono::floor<std::chrono::seconds>(message.at), message.provider,
+                  owner == ledger_.staff.responders.end() ? "" : owner->second.id};
+  received_.insert(sent);
+  if (!has_alert) unclear_.insert(sent);
 }
 
 void HistoryChecker::skip_to_now() {
@@ -51,6 +53,9 @@ void HistoryChecker::compare(const std::multiset<Sent>& named, std::chrono::seco
   std::set_symmetric_difference(received_.lower_bound({since_, "", ""}),
                                 received_.lower_bound({until, "", ""}), named.begin(), named.end(),
                                 std::back_inserter(different));
+  std::erase_if(different, [&](const Sent& one) {
+    return unclear_.contains(one) && named.count(one) + 1 == received_.count(one);
+  });
   if (different.empty()) return;
   const auto& [at, provider, person] = different.front();
   verdict_.add({Promise::kHistoryIsTrue, peer_.now(), "",

@@ -15,7 +15,8 @@ class HistoryChecker {
   HistoryChecker(const Ledger& ledger, Peer& peer, Verdict& verdict)
       : ledger_(ledger), peer_(peer), verdict_(verdict) {}
 
-  void note(const Message& message);
+  // Unless `has_alert`, it counts pages that it does not name, and all may be from people.
+  void note(const Message& message, bool has_alert);
   // Checks the time since the last call, as far as ended alerts are kept.
   void check();
   // A restore takes the histories back to the time of the backup.
@@ -32,6 +33,7 @@ class HistoryChecker {
   Verdict& verdict_;
   std::chrono::seconds since_{0};
   std::multiset<Sent> received_;
+  std::set<Sent> unclear_;
 };
 
 }  // namespace simulation::long_run

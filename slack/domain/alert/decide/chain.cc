@@ -163,9 +163,10 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
   if (obeyed == nullptr) {
     const auto began = std::ranges::find(record.answers, standing.spent_until,
                                          [](const RecordedAnswer& one) { return one.given.at; });
-    if (began != record.answers.end() && chain.last != nullptr && asks_for_page(began->given) &&
-        alert.is_covered(began->version))
+    if (began == record.answers.end() || chain.last == nullptr) return chain;
+    if (asks_for_page(began->given) && alert.is_covered(began->version))
       chain.asked = &began->given;
+    if (chain.pages.size() == 1) chain.first.also = former_holder(alert, *began);
     return chain;
   }
   if (obeyed == standing.deciding && asks_for_page(obeyed->given)) {

@@ -120,7 +120,9 @@ class Escalation {
     }
     if (last.is_fallback || has_told() || falls_back_still() || !has_fallback(alert_, chain_))
       return std::nullopt;
-    return chain_.fallback_part();
+    need = chain_.fallback_part();
+    if (last_->tried.empty()) need.also = chain_.first.also;
+    return need;
   }
 
   bool is_next_round_due() {

@@ -19,8 +19,9 @@ bool is_about_firing(const AlertRecord& record, const RecordedAnswer& answer) {
     return record.is_this_firing(seen) && (seen.is_quiet || seen.reported >= pattern.calmed_at);
   if (record.is_this_firing(seen)) return true;
   // A closure of its incident is the later answer.
-  const Closure* closure = record.overruled_closure();
-  if (seen.reported < pattern.widened || (closure != nullptr && answer.given.at < closure->at) ||
+  const std::optional<Closure>& closure = record.closure;
+  if (seen.reported < pattern.widened ||
+      (closure && !closure->is_void && answer.given.at < closure->at) ||
       crdt::injected(crdt::Bug::kSnoozeEndsWithFlap))
     return false;
   return record.is_this_episode(seen) || answer.given.kind == Answer::Kind::kCancel ||
