@@ -67,9 +67,15 @@ std::vector<Answers::Target> Answers::covered_by(const std::string& reply,
                                                  const std::string& person) const {
   const bool is_vague = counts_others(reply) || says(reply, "A private alert");
   std::vector<Target> targets = is_vague ? told_to(person) : std::vector<Target>();
+  for (const auto& [problem, alert] : ledger_.known.alerts) {
+    if (is_vague && alert.hearers.failed.contains(person) &&
+        !std::ranges::contains(targets, problem, &Target::problem))
+      targets.push_back({problem, alert.version});
+  }
   const std::vector<std::string> named = ledger_.problems_in(reply);
-  // One of Muster's own alerts names a heartbeat whose service is missing.
-  const bool is_clear = named.size() == 1 && !says(reply, " is for the service ");
+  // Muster's own alerts name the heartbeats that lack a service.
+  const bool is_clear =
+      named.size() == 1 && !says(reply, "The heartbeat ") && !says(reply, "These heartbeats ");
   for (const std::string& problem : named) {
     const AlertFacts& alert = ledger_.known.alerts.at(problem);
     const auto told = alert.told.find(person);

@@ -109,7 +109,7 @@ std::string Operator::restore() {
   peer_.start();
   Knowledge known = backup_->known;
   for (auto& [problem, alert] : known.alerts) {
-    alert.told.clear();
+    for (auto& [responder, told] : alert.told) told = {told.version};
     alert.touched_at = peer_.now();
   }
   known.covers.clear();

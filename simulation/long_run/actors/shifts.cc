@@ -44,7 +44,7 @@ std::string go_away(const Event& event, Console& console, Ledger& ledger, Time n
     if (event.with.empty() || name.empty() || !schedules.insert(name).second) continue;
     const std::string path = crdt::concat("/schedules/", name, "/swaps/", id, "/accept");
     if (!console.post(event.with, path, nlohmann::json::object()).is_ok()) continue;
-    ledger.known.took_shift_at[event.with] = now;
+    ledger.known.took_shift_at[event.with] = ledger.stood_in_at = now;
     std::erase_if(ledger.known.covers, [&](const Cover& one) { return one.schedule == name; });
     text += crdt::concat(" ", event.with, " covers for them in ", name, ".");
   }

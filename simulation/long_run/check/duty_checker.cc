@@ -170,7 +170,8 @@ void DutyChecker::check(const Message& message, const std::vector<std::string>& 
   // After an edit, the policies may no longer show which duty it was.
   const Time began = from - ledger_.extremes.policy_max;
   if (ledger_.changed_at >= began) policies.clear();
-  if (!has_held && !had_duty(name, policies, began, message.at))
+  if (!has_held && message.at != ledger_.stood_in_at &&
+      !had_duty(name, policies, began, message.at))
     complain(Promise::kDutyWasListed, "their list had no such duty.");
 }
 

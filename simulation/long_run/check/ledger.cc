@@ -358,7 +358,15 @@ void Ledger::add_hold(const std::string& problem, Hold hold) {
   if (hold.kind == Hold::Kind::kClosure) {
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
-  if (alert.holds.size() >= kHoldsKept) alert.holds.erase(alert.holds.begin());
+  if (alert.holds.size() >= kHoldsKept) {
+    const auto is_repeated = [&](const Hold& one) {
+      return std::ranges::any_of(alert.holds, [&](const Hold& later) {
+        return later.at > one.at && later.who == one.who && later.kind == one.kind;
+      });
+    };
+    const auto oldest = std::ranges::find_if(alert.holds, is_repeated);
+    if (oldest != alert.holds.end()) alert.holds.erase(oldest);
+  }
   hold.worked_at = hold.at;
   hold.had_timeout = std::ranges::all_of(alert.policies, [&](const std::string& name) {
     return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;

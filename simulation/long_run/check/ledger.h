@@ -200,7 +200,8 @@ class Ledger {
   Extremes extremes;
   Time changed_at = kLongAgo;      // The configuration or a shift.
   Time impaired_until = kLongAgo;  // While the peer or a provider is down.
-  Time failed_at = kLongAgo;       // Of any message.
+  Time stood_in_at = kLongAgo;  // Someone had a place until the cover of an absence was accepted.
+  Time failed_at = kLongAgo;    // Of any message.
 
  private:
   std::map<std::string, Time> used_at_;  // By the key of a contact.

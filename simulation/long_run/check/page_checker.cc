@@ -84,6 +84,7 @@ void PageChecker::look(Time now) {
            ledger_.may_be_capped(one, page.began);
   };
   for (const std::string& policy : {page.policy, ledger_.intent.fallback}) {
+    if (policy != page.policy && rota_.spares_fallback(page.policy)) continue;
     for (const Duty& duty : rota_.duties(policy, true)) {
       if (std::ranges::none_of(duty.contacts, is_excused))
         complain(now, "has not reached " + duty.name + " with its reason");

@@ -1,6 +1,7 @@
 #include "simulation/long_run/check/reach_checker.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 
 #include "crdt/base/duration.h"
@@ -135,10 +136,8 @@ void ReachChecker::check_duties(const std::string& problem, const AlertFacts& al
       check(duty, policy->round() + (was_rerouted ? extremes.policy_max : Duration()));
   }
   const std::string& fallback = ledger_.intent.fallback;
-  const bool is_spared = rota_.present_in(fallback).empty() &&
-                         std::ranges::any_of(alert.route.policies, [&](const std::string& name) {
-                           return !rota_.present_in(name).empty();
-                         });
+  const bool is_spared =
+      std::ranges::any_of(alert.route.policies, std::bind_front(&Rota::spares_fallback, &rota_));
   for (const Duty& duty : is_spared ? std::vector<Duty>() : rota_.duties(fallback, true))
     check(duty, longest * (was_rerouted ? 2 : 1) + ledger_.staff.policy(fallback)->round());
   progress.waiting = std::move(still_waiting);

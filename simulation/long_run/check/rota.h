@@ -36,6 +36,10 @@ class Rota {
   [[nodiscard]] std::set<std::string> named_by(const std::string& policy, Time from, Time to) const;
   // Everyone whom the policy's steps ring now. A room does not count.
   [[nodiscard]] std::set<std::string> present_in(const std::string& policy) const;
+  // Rule 2: whether the fallback has only people who are away, and the policy has others.
+  [[nodiscard]] bool spares_fallback(const std::string& policy) const {
+    return present_in(ledger_.intent.fallback).empty() && !present_in(policy).empty();
+  }
 
   [[nodiscard]] bool is_away(const std::string& name, Time at) const;
   // Whether the person is away, and has not taken a shift since they entered that absence.

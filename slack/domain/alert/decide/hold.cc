@@ -154,8 +154,17 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
   const auto stands_for_policy = [&](const std::string& answered) {
     return answered == policy || (inherits && !routing.policies.contains(answered));
   };
-  const crdt::WallTime changed_at =
-      std::max({record.end.at, record.pattern().failed_anew, record.pattern().rose_at});
+  // Whether it came after the firing or the severity that it is about.
+  const auto is_late = [&](const RecordedAnswer& one) {
+    const crdt::WallTime changed_at =
+        std::max({record.end.at, record.pattern().failed_anew, record.pattern().rose_at});
+    if (one.version.reported >= changed_at) return one.policy.has_value();
+    return one.given.at > changed_at ||
+           std::ranges::any_of(record.listings, [&](const Listing& back) {
+             return back.pause.count() > 0 && one.version.reported < back.first_report() &&
+                    back.first_report() < one.given.at;
+           });
+  };
   Standing standing;
   for (const PageEntry& entry : record.pages) {
     if (stands_for_policy(entry.policy))
@@ -166,11 +175,9 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
                    : one.policies && std::ranges::none_of(*one.policies, stands_for_policy))
       continue;
     standing.latest = &one;
-    // An answer that comes after the firing or the severity that it is about changes nothing.
-    const bool is_late =
-        one.version.reported < changed_at ? one.given.at > changed_at : one.policy.has_value();
     if (standing.deciding != nullptr &&
-        (is_current(one.version) ? crdt::injected(crdt::Bug::kEarliestAnswerDecides) : is_late))
+        (is_current(one.version) ? crdt::injected(crdt::Bug::kEarliestAnswerDecides)
+                                 : is_late(one)))
       continue;
     const bool saw_severity =
         covers_severity(one.version, routing, settings) ||

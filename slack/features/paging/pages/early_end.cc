@@ -8,7 +8,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
-#include "slack/domain/alert/model/record.h"
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/alert/requests.h"
 #include "slack/domain/incident/model/audience.h"
@@ -53,18 +53,27 @@ std::string fallback_after(const Home& home, const Page& page, OnCallSetup& setu
 // Returns the steps of the fallback after this page, or of the policy before it.
 std::vector<PolicyStep> other_part_of_chain(const Home& home, const Page& page,
                                             OnCallSetup& setup) {
-  if (!page.alerts.is_fallback)
-    return setup.policy_for(fallback_after(home, page, setup)).value_or(Policy()).steps;
+  const std::string target =
+      page.alerts.is_fallback ? page.start.requested : fallback_after(home, page, setup);
+  return setup.policy_for(target).value_or(Policy()).steps;
+}
+
+// Whether this is the fallback after a page that has reached someone, for all of its alerts.
+bool follows_delivered_page(const Home& home, const Page& page, OnCallSetup& setup) {
   FeatureContext* context = setup.peer().context;
-  if (context == nullptr) return {};
-  if (page.alerts.first.empty())
-    return setup.policy_for(page.start.requested).value_or(Policy()).steps;
-  const auto record =
-      alerts::view_record(*context, alerts::record_key(page.alerts.first.front().id));
-  if (!record) return {};
-  const auto entry = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
-  if (entry == record->pages.end()) return {};
-  return setup.policy_for(entry->policy).value_or(Policy()).steps;
+  if (!page.alerts.is_fallback || context == nullptr) return false;
+  const auto facts = alerts::own_facts_of(*context, home);
+  if (!facts) return false;
+  const auto before = std::ranges::find_last_if(facts->pages, [&](const Page& one) {
+    const auto has = [&](const PagedAlert& alert) {
+      return std::ranges::contains(one.alerts.first, alert.id, &PagedAlert::id);
+    };
+    return !one.alerts.is_fallback && one.start.at <= page.start.at &&
+           one.start.requested == page.start.requested &&
+           (page.has_alerts ? one.has_alerts : one.start.request == page.start.request) &&
+           std::ranges::all_of(page.alerts.first, has);
+  });
+  return !before.empty() && !before.front().reached().empty();
 }
 
 }  // namespace
@@ -111,7 +120,9 @@ std::set<std::string> last_resort(const Home& home, const Page& page, const Poli
       }
     }
   }
-  if (absent.empty() || crdt::injected(crdt::Bug::kAbsenceSilences)) return {};
+  if (absent.empty() || follows_delivered_page(home, page, setup) ||
+      crdt::injected(crdt::Bug::kAbsenceSilences))
+    return {};
   for (const PolicyStep& step : fallback_steps(home, page, setup)) {
     if (std::ranges::any_of(setup.candidates_of(step, now), can_hear)) return {};
   }

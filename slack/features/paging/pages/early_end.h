@@ -20,8 +20,8 @@ namespace slack::paging {
 [[nodiscard]] std::vector<PolicyStep> fallback_steps(const Home& home, const Page& page,
                                                      OnCallSetup& setup);
 
-// Returns the people whom the page has skipped because they are away, if nobody else on it or in
-// the fallback can be reached.
+// Returns the people whom the page has skipped because they are away, if nobody else in its chain
+// can be reached.
 [[nodiscard]] std::set<std::string> last_resort(const Home& home, const Page& page,
                                                 const Policy& policy, OnCallSetup& setup);
 

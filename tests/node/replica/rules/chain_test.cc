@@ -135,6 +135,17 @@ TEST_F(OneChain, AnOperatorWhoIsAwayRingsOnlyIfNobodyElseCanBeReached) {
   EXPECT_THAT(team.news(), Contains("sms +15005550003"));
 }
 
+TEST_F(OneChain, AFailedFallbackWakesNobodyWhoIsAwayIfThePolicyHasReachedSomeone) {
+  const json away{{{"start", "2020-01-01"}, {"end", "2090-01-01"}}};
+  team.apply({{"people", {{"U2", {{"away", away}, {"contacts", {{{"sms", "+15005550002"}}}}}}}}});
+  set_steps(R"({"steps": [{"notify": [{"person": "U1"}, {"person": "U2"}], "wait": "1m"}]})");
+  team.trigger("Disk");
+  team.wait(50s);
+  take_ntfy_down();
+  team.wait(100s);
+  EXPECT_THAT(team.news(), AllOf(Contains("ntfy ann"), Not(Contains("sms +15005550002"))));
+}
+
 TEST_F(OneChain, ThePreviewOfAPolicyHasTheDefaultFallbackInPlaceOfThoseWhoAreAway) {
   const json away{{{"start", "2020-01-01"}, {"end", "2090-01-01"}}};
   team.apply({{"safeguards", json::object()},
