@@ -171,7 +171,7 @@ Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& reque
                  short_key(used.member.node_key) + "); each new peer needs its own token");
   }
   if (!roster.is_operator(permit.operator_key)) {
-    return Error("the operator key that signed this token was replaced; ask for a new token");
+    return Error(std::string(kSignerReplaced) + "; ask for a new token");
   }
   if (roster.withdrawn(permit.id)) {
     return Error("this token was withdrawn by an operator; ask for a new one");

@@ -13,6 +13,8 @@ inline constexpr std::string_view kAskAnother = "; ask another one";
 // Parts of other refusals. The simulator's operators recognize a refusal by them.
 inline constexpr std::string_view kAlreadyMember = "this peer is already a member";
 inline constexpr std::string_view kKeyRemoved = "this peer's key was permanently removed";
+inline constexpr std::string_view kSignerReplaced =
+    "the operator key that signed this token was replaced";
 inline constexpr std::string_view kNameTaken = " already exists; choose another --name";
 
 // Returns whether to ask the token's next sponsor. Other refusals apply to the whole cluster. A

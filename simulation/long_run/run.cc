@@ -211,7 +211,8 @@ class LongRun {
       }
       const std::string recipient = ledger_.staff.owner_of(message.contact());
       for (const std::string& problem : named) {
-        if (!is_notice_for(recipient, message)) ledger_.note_round(problem, message.at);
+        if (!is_notice_for(recipient, message))
+          ledger_.note_round(problem, message.at, rota_.changed_at());
       }
       rings_.check(message, named);
       duties_.check(message, named);

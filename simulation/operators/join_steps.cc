@@ -123,7 +123,7 @@ void JoinSteps::refused(std::size_t step, const std::string& why) {
   const auto mentions = [&](std::string_view words) { return why.contains(words); };
   // The previous node's removal was lost with a disk, or the token that has admitted this one has
   // lost its key. The step removes that node and does not join.
-  state.has_void_token |= mentions("operator key that signed this token was replaced");
+  state.has_void_token |= mentions(gossip::kSignerReplaced);
   state.removes_previous_node =
       run_.steps.expedited() &&
       (mentions(gossip::kNameTaken) || (state.has_void_token && mentions(gossip::kAlreadyMember)));

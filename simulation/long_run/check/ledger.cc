@@ -113,15 +113,15 @@ bool Ledger::may_be_capped(const Contact& contact, Time since) const {
   return contact.has_cap() && used != used_at_.end() && since < used->second + kCapPeriod;
 }
 
-void Ledger::note_round(const std::string& problem, Time at) {
+void Ledger::note_round(const std::string& problem, Time at, Time duties_changed_at) {
   AlertFacts& alert = known.alerts.at(problem);
   const Duration pause = extremes.wait_max + extremes.after_max + kMessageDelayMax;
   const Time quiet_since = std::max(std::exchange(alert.last_tried_at, at), impaired_until);
   if (!alert.is_firing || !alert.route.has_hours) return;
   const Route now = route_at(alert, at);
   const Route earlier = route_at(alert, at - pause);
-  if (at > quiet_since + pause && !alert.is_steered && now.policies == earlier.policies &&
-      now.rings() && alert.route.rings()) {
+  if (at > std::max(quiet_since, duties_changed_at) + pause && !alert.is_steered &&
+      now.policies == earlier.policies && now.rings() && alert.route.rings()) {
     if (alert.policies == alert.route.policies) alert.policies.clear();
     alert.possible_policies.clear();
     alert.routed_at = at;

@@ -169,7 +169,8 @@ class Ledger {
   // For every message, also one that is about no problem.
   void note_attempt(const Message& message);
   // Routes the alert again if the message begins a round. Call it before checking the message.
-  void note_round(const std::string& problem, Time at);
+  // One that follows a change of duties, at `duties_changed_at`, may be for a newcomer (rule 3).
+  void note_round(const std::string& problem, Time at, Time duties_changed_at);
   // `named` are the problems_in() its text. Returns all problems that it may be about.
   std::vector<std::string> note_message(const Message& message, const std::string& recipient,
                                         std::vector<std::string> named);

@@ -17,21 +17,21 @@ PreviewChecker::PreviewChecker(const Ledger& ledger, Peer& peer, Rota& rota, Ver
     if (alert.is_firing && alert.has_sure_route() &&
         find_alert(listed, ledger_.story.subject_of(problem)) != nullptr &&
         ledger_.story.sender_of(problem).format != Format::kAlertmanagerToPagerDuty)
-      before_[problem] = woken_by(problem);
+      if (const auto targets = woken_by(problem)) before_[problem] = *targets;
   }
 }
 
-PreviewChecker::Targets PreviewChecker::woken_by(const std::string& problem) const {
+std::optional<PreviewChecker::Targets> PreviewChecker::woken_by(const std::string& problem) const {
   const Route& route = ledger_.known.alerts.at(problem).route;
   const bool has_lost_key = !ledger_.story.sender_of(problem).key.empty() && route.service.empty();
-  if (!route.rings() || has_lost_key) return {};
-  const auto wakes_nobody = [&](const std::string& policy) {
-    return std::ranges::all_of(rota_.named_by(policy, now_, now_), [&](const std::string& name) {
-      return name.starts_with("room/") || ledger_.staff.responders.at(name).contacts.empty();
-    });
-  };
+  if (!route.rings() || has_lost_key) return Targets();
+  const auto wakes_nobody = [&](const std::string& name) { return rota_.present_in(name).empty(); };
   Targets targets = route.policies;
-  std::erase_if(targets, wakes_nobody);
+  const bool lacks_people = std::erase_if(targets, wakes_nobody) > 0 || targets.empty();
+  const auto is_away = [&](const auto& one) { return rota_.is_away(one.first, now_); };
+  if (lacks_people && wakes_nobody(ledger_.intent.fallback) &&
+      std::ranges::any_of(ledger_.staff.responders, is_away))
+    return std::nullopt;
   if (targets.empty() && !wakes_nobody(ledger_.intent.fallback))
     targets = {ledger_.intent.fallback};
   return targets;
@@ -69,7 +69,7 @@ void PreviewChecker::check(const Event& change, const nlohmann::json& effects) {
   if (is_rename) return;
   for (const auto& [problem, targets] : before_) {
     const Targets& was = targets;
-    const Targets is = woken_by(problem);
+    const Targets is = woken_by(problem).value_or(was);
     const auto tells = [&](const nlohmann::json& effect) {
       return (was.empty() || effect.at("before").get<Targets>() == was) &&
              (is.empty() ? slack::true_at(effect, "silences")

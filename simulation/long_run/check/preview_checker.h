@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -22,8 +23,9 @@ class PreviewChecker {
  private:
   using Targets = std::set<std::string>;
 
-  // Returns the policies that wake someone for the alert now.
-  [[nodiscard]] Targets woken_by(const std::string& problem) const;
+  // Returns the policies that wake someone for the alert now. Returns nothing if those who are
+  // away would be rung, because the schedules do not show them.
+  [[nodiscard]] std::optional<Targets> woken_by(const std::string& problem) const;
   [[nodiscard]] bool can_go_to(const std::string& problem, const Targets& targets) const;
 
   const Ledger& ledger_;

@@ -137,7 +137,8 @@ void ReachChecker::check_duties(const std::string& problem, const AlertFacts& al
   }
   const std::string& fallback = ledger_.intent.fallback;
   const bool is_spared =
-      std::ranges::any_of(alert.route.policies, std::bind_front(&Rota::spares_fallback, &rota_));
+      !alert.route.policies.empty() &&
+      std::ranges::all_of(alert.route.policies, std::bind_front(&Rota::spares_fallback, &rota_));
   for (const Duty& duty : is_spared ? std::vector<Duty>() : rota_.duties(fallback, true))
     check(duty, longest * (was_rerouted ? 2 : 1) + ledger_.staff.policy(fallback)->round());
   progress.waiting = std::move(still_waiting);

@@ -109,7 +109,9 @@ RingChecker::Objected RingChecker::object_by_configuration(const AlertFacts& ale
     return {{Promise::kHeldAlertDoesNotRing, "its service's hours have not begun"}};
   const auto is_delayed = [&](const std::string& name) {
     const Policy* policy = ledger_.staff.policy(name);
-    return policy != nullptr && at + kTimeToStop < alert.fired_at + policy->delay;
+    // Only a resolution that lasts as long as the delay restarts it.
+    return policy != nullptr && alert.ended_at + policy->delay <= alert.fired_at &&
+           at + kTimeToStop < alert.fired_at + policy->delay;
   };
   if (alert.follows_pause && !route.policies.empty() && alert.has_sure_route() &&
       std::ranges::all_of(route.policies, is_delayed))

@@ -110,8 +110,17 @@ bool SilenceChecker::is_late(const AlertFacts& alert, const ListedAlert& listed,
   const bool waits_for_round = listed.attention == "unattended" && !is_untried;
   const auto& repeat_after = ledger_.intent.repeat_after;
   if (!watch.staffed_since || (waits_for_round && !repeat_after)) return false;
+  // Other alerts can have used up the cap of a later step's only contact.
+  const auto is_capped = [&](const Contact& one) {
+    return ledger_.may_be_capped(one, watch.tried_at);
+  };
+  bool has_cap = watch.has_cap;
+  for (const std::string& policy : alert.policies) {
+    for (const Duty& step : rota_.duties(policy, true))
+      has_cap |= std::ranges::all_of(step.contacts, is_capped);
+  }
   const Duration pause = extremes.wait_max + (waits_for_round ? *repeat_after : Duration()) +
-                         (watch.has_cap ? kCapPeriod : Duration());
+                         (has_cap ? kCapPeriod : Duration());
   // A step that is under way can have been for other people.
   const Time due = std::max(watch.tried_at + pause,
                             std::max(*watch.staffed_since, ledger_.changed_at) + extremes.wait_max);

@@ -186,7 +186,8 @@ class AlertCommand {
       return true;
     const Page* page = moment_.incident(entry.incident).find_page(entry.page);
     return page == nullptr || entry.version.reported <= record.end.at ||
-           has_further_step(*page, situation_of(context_, {}, request_.settings).has_anyone_from);
+           has_further_step(*page, request_.actor,
+                            situation_of(context_, {}, request_.settings).has_anyone_from);
   }
 
   [[nodiscard]] bool has_policy_timeout(const FiringAlert& alert) const {

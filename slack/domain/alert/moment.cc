@@ -131,9 +131,9 @@ const std::optional<oncall::Policy>& Moment::policy_of(const std::string& target
 const Reach& Moment::reach_of(const std::string& target) {
   const auto [found, added] = reaches_.try_emplace(target);
   Reach& reach = found->second;
-  if (added) reach.policy = policy_of(target);
-  if (!added || !reach.policy) return reach;
-  for (const oncall::PolicyStep& step : reach.policy->steps)
+  const std::optional<oncall::Policy>& policy = policy_of(target);
+  if (!added || !policy) return reach;
+  for (const oncall::PolicyStep& step : policy->steps)
     reach.people.push_back(setup_.candidates_of(step, around_.now));
   return reach;
 }

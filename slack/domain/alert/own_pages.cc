@@ -19,13 +19,17 @@ namespace {
 constexpr std::size_t kAnsweredNamesMax = 5;
 constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
-// An alert that its sender no longer lists is not what the person has in mind.
+// An alert that its sender no longer lists is not what the person has in mind. One that has returned
+// or risen since has a later page.
 bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
          std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
            const auto record = view_record(context, record_key(alert.id));
-           return !record ||
-                  (record->firing() && !record->omission && record->end.at < alert.reported);
+           if (!record) return true;
+           if (!record->firing() || record->omission) return false;
+           const ReportPattern& pattern = record->pattern();
+           return record->end.at < alert.reported &&
+                  std::max(pattern.failed_anew, pattern.rose_at) <= alert.reported;
          });
 }
 

@@ -1,5 +1,4 @@
 #include "slack/domain/changes/forecast.h"
-#include "slack/runtime/feature/shared_config.h"
 
 #include <algorithm>
 
@@ -12,6 +11,7 @@
 #include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/oncall/entries/shifts.h"
 #include "slack/domain/oncall/service_keys.h"
+#include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::changes {
@@ -107,39 +107,48 @@ Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
   const auto is_room = [](const std::string& user) { return PersonId(user).is_room(); };
   Target target{{}, policy.delay};
   for (const oncall::PolicyStep& given : policy.steps) {
-    Step& step = target.steps.emplace_back(Step{{},
-                                                given.wait,
-                                                given.schedules.empty() && !given.people.empty() &&
-                                                    std::ranges::all_of(given.people, is_room)});
-    if (const auto ring = first_ring_of(given.people, setup)) step.staffed[*ring] = {{now_, end}};
+    Step& step = target.steps.emplace_back(
+        Step{.wait = given.wait,
+             .has_only_rooms = given.schedules.empty() && !given.people.empty() &&
+                               std::ranges::all_of(given.people, is_room)});
+    const auto add = [&](Staffing& staffing, const oncall::People& people, oncall::Interval time) {
+      const auto ring = first_ring_of(people, setup);
+      if (!ring) return;
+      Times& times = staffing[*ring];
+      if (times.empty() || times.back().second < time.first || time.first < times.back().first)
+        times.push_back(time);
+      times.back().second = std::max(times.back().second, time.second);
+    };
+    const auto add_shifts = [&](Staffing& staffing, const oncall::Schedule& schedule) {
+      for (const auto& shift : shifts_between(schedule, setup.peer().utc_offset, now_, end))
+        add(staffing, shift.people, {shift.start, shift.end});
+    };
+    for (const std::string& user : given.people) {
+      const Times away = times_of(setup.absences(user));
+      for (const auto& time : oncall::times_without({{now_, end}}, away))
+        add(step.present, {user}, time);
+      if (!away.empty()) add(step.with_absent, {user}, {now_, end});
+    }
     for (const std::string& name : given.schedules) {
-      // Those who are away still ring if nobody else does.
-      for (const oncall::Shift& shift :
-           shifts_between(setup.schedule(name).value_or(oncall::Schedule()).as_planned(),
-                          setup.peer().utc_offset, now_, end)) {
-        const auto ring = first_ring_of(shift.people, setup);
-        if (!ring) continue;
-        Times& times = step.staffed[*ring];
-        if (times.empty() || times.back().second != shift.start)
-          times.emplace_back(shift.start, shift.end);
-        times.back().second = shift.end;
-      }
+      const oncall::Schedule schedule = setup.schedule(name).value_or(oncall::Schedule());
+      add_shifts(step.present, schedule);
+      if (!schedule.away.empty()) add_shifts(step.with_absent, schedule.as_planned());
     }
     // No later step can ring sooner.
-    if (std::ranges::contains(step.staffed[FirstRing()], std::pair(now_, end))) break;
+    if (std::ranges::contains(step.present[FirstRing()], std::pair(now_, end))) break;
   }
   return target;
 }
 
-void Forecaster::add_target(Forecast& forecast, const std::string& name,
-                            crdt::WallTime time) const {
+bool Forecaster::add_target(Forecast& forecast, const std::string& name, crdt::WallTime time,
+                            bool rings_absent) const {
   const auto found = targets_.find(name);
-  if (found == targets_.end()) return;
+  if (found == targets_.end()) return false;
   std::chrono::seconds elapsed =
       forecast.is_fallback ? std::chrono::seconds(0) : found->second.delay;
   for (const Step& step : found->second.steps) {
     bool waits = step.has_only_rooms;
-    for (const auto& [own, times] : step.staffed) {
+    for (const auto& [own, times] : rings_absent ? step.with_absent : step.present) {
       if (!is_within(times, time)) continue;
       const FirstRing ring{own.lacks_provider, elapsed + own.delay};
       forecast.ring = forecast.targets.empty() ? ring : std::min(forecast.ring, ring);
@@ -148,6 +157,7 @@ void Forecaster::add_target(Forecast& forecast, const std::string& name,
     }
     if (waits) elapsed += step.wait;
   }
+  return forecast.targets.contains(name);
 }
 
 Forecast Forecaster::operator()(const alerts::AlertRecord& record) const {
@@ -190,11 +200,16 @@ Forecast Forecaster::forecast_for(const alerts::Routing& routing, const Labels& 
                     .is_private = routing.is_private,
                     .is_dropped = routing.is_ignored};
   if (routing.silence) return forecast;
-  for (const std::string& policy : routing.policies) add_target(forecast, policy, time);
-  if (forecast.targets.empty()) {
-    forecast.is_fallback = true;
-    add_target(forecast, config_.safeguards.fallback_target(), time);
+  // Rule 2: those who are away ring only if the chain can reach nobody else.
+  const std::string fallback = config_.safeguards.fallback_target();
+  Forecast spare;
+  const bool has_spare = add_target(spare, fallback, time, false);
+  for (const std::string& policy : routing.policies) {
+    if (!add_target(forecast, policy, time, false) && !has_spare)
+      add_target(forecast, policy, time, true);
   }
+  forecast.is_fallback = forecast.targets.empty();
+  if (forecast.is_fallback) add_target(forecast, fallback, time, !has_spare);
   const auto hours = urgent_hours_.find(routing.service);
   if (hours != urgent_hours_.end() && !is_within(hours->second, time))
     forecast.waits_for = "the service's hours";

@@ -60,8 +60,10 @@ class Forecaster {
 
  private:
   using Times = std::vector<std::pair<crdt::WallTime, crdt::WallTime>>;
+  using Staffing = std::map<FirstRing, Times>;
   struct Step {
-    std::map<FirstRing, Times> staffed;
+    Staffing present;
+    Staffing with_absent;  // Empty unless one of its people is away at some time.
     std::chrono::seconds wait{0};
     bool has_only_rooms = false;  // It waits although it reaches nobody.
 
@@ -81,7 +83,9 @@ class Forecaster {
   [[nodiscard]] Target target_of(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
   [[nodiscard]] Forecast forecast_for(const alerts::Routing& routing, const Labels& labels,
                                       crdt::WallTime time) const;
-  void add_target(Forecast& forecast, const std::string& name, crdt::WallTime time) const;
+  // Returns false if the target reaches nobody at that time.
+  bool add_target(Forecast& forecast, const std::string& name, crdt::WallTime time,
+                  bool rings_absent) const;
 
   crdt::WallTime now_;
   alerts::AlertConfig config_;

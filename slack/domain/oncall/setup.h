@@ -119,8 +119,10 @@ class OnCallSetup {
       const Policy& policy, crdt::WallTime start);
   // Returns whom a page for the target would notify first, if it began now. Each is read once.
   [[nodiscard]] const std::set<std::string>& first_to_notify(const std::string& target);
-  // Whether the step with this index, or a later one of its round, has someone to notify now.
-  [[nodiscard]] bool has_anyone_from(const Policy& policy, std::size_t step);
+  // Whether the step with this index, or a later one of its round, has someone to notify now,
+  // other than `but`.
+  [[nodiscard]] bool has_anyone_from(const Policy& policy, std::size_t step,
+                                     const std::string& but);
   // Whether any step of policy_for() has someone to notify now.
   [[nodiscard]] bool reaches_anyone(const std::string& target) {
     return !first_to_notify(target).empty();

@@ -91,9 +91,12 @@ const std::set<std::string>& OnCallSetup::first_to_notify(const std::string& tar
   return known->second;
 }
 
-bool OnCallSetup::has_anyone_from(const Policy& policy, std::size_t step) {
+bool OnCallSetup::has_anyone_from(const Policy& policy, std::size_t step, const std::string& but) {
   for (; step < policy.steps.size(); ++step) {
-    if (!people_to_notify(policy.steps[step], peer().now, &policy).empty()) return true;
+    PolicyStep all = policy.steps[step];
+    all.takes_turns = false;
+    const std::set<std::string> people = people_to_notify(all, peer().now, &policy);
+    if (people.size() > people.count(but)) return true;
   }
   return false;
 }

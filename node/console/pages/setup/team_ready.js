@@ -98,7 +98,11 @@ function remainingCard({ channels, fallback }, cluster, warnings) {
     !session.isPerson &&
       row("You are signed in with a token.", "/on-call/people/+me", "Add yourself"),
     !fallback &&
-      row("You have not chosen whom to page when a policy runs out.", "/settings/safeguards", "Choose a fallback"),
+      row(
+        "You have not chosen whom to page when a policy runs out.",
+        "/settings/safeguards",
+        "Choose a fallback",
+      ),
     ...warnings
       .filter(({ code }) => ["no-public-url", "no-console-url"].includes(code))
       .map((warning) => row(warningText(warning))),

@@ -16,14 +16,11 @@ struct AlertCase {
   const Surroundings& around;
   Assessment result{AlertState::kFiring};
 
-  [[nodiscard]] const oncall::Safeguards& safeguards() const { return around.config.safeguards; }
-
   [[nodiscard]] bool is_severity_covered(const AlertVersion& version) const {
     return covers_severity(version, routing, around.config.settings);
   }
-  // Whether what was done for `version` also holds for the alert as it is now.
   [[nodiscard]] bool is_covered(const AlertVersion& version) const {
-    return record.is_this_firing(version) && is_severity_covered(version);
+    return covers(record, routing, around.config.settings, version);
   }
 
   // If the time is still to come, the result changes then.

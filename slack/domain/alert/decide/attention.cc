@@ -29,8 +29,8 @@ bool silence_by_sender(AlertCase& alert) {
 bool silence_by_closure(AlertCase& alert) {
   const auto until = muted_by_closure(alert.record, alert.routing, alert.around.config);
   const auto is_later = [&](const PageEntry& entry) { return alert.is_covered(entry.version); };
-  if (!until || std::ranges::any_of(alert.record.pages, is_later)) return false;
-  if (alert.has_passed(*until)) return false;
+  if (!until || std::ranges::any_of(alert.record.pages, is_later) || alert.has_passed(*until))
+    return false;
   alert.silence({Silence::Reason::kClosed, alert.record.closure.value().by, "", until});
   return true;
 }
@@ -189,15 +189,18 @@ Assessment assess(const AlertRecord& record, const Routing& routing, const Surro
 }
 
 bool is_heard_of(const AlertRecord& record, const Routing& routing, const Settings& settings) {
-  const auto covers = [&](const AlertVersion& version) {
-    return record.is_this_firing(version) && covers_severity(version, routing, settings);
+  const auto is_covered = [&](const auto& one) {
+    return covers(record, routing, settings, one.version);
   };
-  const auto has_reached = [&](const PageEntry& entry) {
-    return entry.progress() != nullptr && !entry.progress()->reached.empty() &&
-           covers(entry.version);
-  };
-  return std::ranges::any_of(record.pages, has_reached) ||
-         std::ranges::any_of(record.answers, covers, &RecordedAnswer::version);
+  return std::ranges::any_of(record.answers, is_covered) ||
+         std::ranges::any_of(record.pages, [&](const PageEntry& entry) {
+           return entry.progress() && !entry.progress()->reached.empty() && is_covered(entry);
+         });
+}
+
+bool covers(const AlertRecord& record, const Routing& routing, const Settings& settings,
+            const AlertVersion& earlier) {
+  return record.is_this_firing(earlier) && covers_severity(earlier, routing, settings);
 }
 
 // A severity that has since been renamed or removed counts as the same.
@@ -213,10 +216,8 @@ bool covers_severity(const AlertVersion& earlier, const Routing& routing,
 std::optional<crdt::WallTime> muted_by_closure(const AlertRecord& record, const Routing& routing,
                                                const AlertConfig& config) {
   const Closure* closure = record.overruled_closure();
-  if (closure == nullptr || !record.is_this_firing(closure->version) ||
-      !covers_severity(closure->version, routing, config.settings)) {
+  if (closure == nullptr || !covers(record, routing, config.settings, closure->version))
     return std::nullopt;
-  }
   if (crdt::injected(crdt::Bug::kResolvedAlertStaysClosed))
     return closure->at + std::chrono::years(1);
   // A fast clock may have dated the closure.

@@ -36,7 +36,6 @@ enum class Attention {
 
 // Whom a policy would notify now.
 struct Reach {
-  std::optional<oncall::Policy> policy{};       // Absent if there is no such policy.
   std::vector<std::set<std::string>> people{};  // For each step, its candidates.
 
   // `person` may be empty.
@@ -157,6 +156,10 @@ struct Assessment {
 [[nodiscard]] AlertVersion version_of(const AlertRecord& record, const Routing& routing);
 [[nodiscard]] Assessment assess(const AlertRecord& record, const Routing& routing,
                                 const Surroundings& around);
+
+// Whether what was done for `earlier` also holds for the alert as it is now.
+[[nodiscard]] bool covers(const AlertRecord& record, const Routing& routing,
+                          const Settings& settings, const AlertVersion& earlier);
 
 // Whether someone has been reached about the alert as it is now, or has answered it.
 [[nodiscard]] bool is_heard_of(const AlertRecord& record, const Routing& routing,

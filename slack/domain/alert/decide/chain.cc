@@ -74,7 +74,7 @@ PageNeed next_step_of(const AlertCase& alert, const Chain& chain) {
     need.step = chain.last->next_step;
   }
   if (!has_step(alert, need))
-    need = has_fallback(alert, chain) ? chain.fallback_part() : chain.round;
+    need = chain.has_fallback(alert) ? chain.fallback_part() : chain.round;
   remember_tried(*page, need);
   return need;
 }
@@ -148,10 +148,9 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
   const AlertRecord& record = alert.record;
   Chain chain;
   chain.round = {.target = policy, .policy = policy, .is_quiet = !alert.routing.is_urgent};
-  const std::string& fallback = alert.routing.fallback;
-  if (fallback != policy && !crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
-    chain.fallback = fallback;
-  if (policy.empty() && has_fallback(alert, chain)) chain.round = chain.fallback_part();
+  if (alert.routing.fallback != policy && !crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
+    chain.fallback = alert.routing.fallback;
+  if (policy.empty() && chain.has_fallback(alert)) chain.round = chain.fallback_part();
   find_pages(alert, standing, chain);
   const RecordedAnswer* obeyed = answer_to_obey(alert, chain, standing);
   // An acknowledgement holds again if the members that have joined its key recover.
@@ -166,7 +165,7 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
     if (began == record.answers.end() || chain.last == nullptr) return chain;
     if (asks_for_page(began->given) && alert.is_covered(began->version))
       chain.asked = &began->given;
-    if (chain.pages.size() == 1) chain.first.also = former_holder(alert, *began);
+    chain.began = &*began;
     return chain;
   }
   if (obeyed == standing.deciding && asks_for_page(obeyed->given)) {
@@ -183,10 +182,6 @@ Chain chain_of(const AlertCase& alert, const std::string& policy, const Standing
 bool has_step(const AlertCase& alert, const PageNeed& need) {
   const std::optional<oncall::Policy>& policy = alert.around.policy(need.target);
   return policy && need.step < policy->steps.size();
-}
-
-bool has_fallback(const AlertCase& alert, const Chain& chain) {
-  return alert.around.falls_back(chain.round.policy, chain.fallback);
 }
 
 void remember_tried(const Progress& page, PageNeed& need) {

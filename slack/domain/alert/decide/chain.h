@@ -28,12 +28,17 @@ struct Chain {
   const PageEntry* last = nullptr;
   const PageEntry* of_fallback = nullptr;
   const PageEntry* own = nullptr;
-  PageNeed round{};               // Begins a round at step 1.
-  PageNeed first{};               // Begins the chain, as the latest answer asks.
-  std::string fallback{};         // See has_fallback().
-  const Answer* asked = nullptr;  // The answer that has begun it by escalating or passing it on.
+  PageNeed round{};        // Begins a round at step 1.
+  PageNeed first{};        // Begins the chain, as the latest answer asks.
+  std::string fallback{};  // See has_fallback().
+  // The answer that has begun it, and the same if that escalates or passes it on. Each may be null.
+  const RecordedAnswer* began = nullptr;
+  const Answer* asked = nullptr;
 
   [[nodiscard]] bool is_running() const { return escalates(own) || escalates(of_fallback); }
+  [[nodiscard]] bool has_fallback(const AlertCase& alert) const {
+    return alert.around.falls_back(round.policy, fallback);
+  }
   // Each returns what begins that part.
   [[nodiscard]] PageNeed part_of(const PageEntry& entry) const;
   [[nodiscard]] PageNeed fallback_part() const;
@@ -46,7 +51,6 @@ struct Chain {
 
 // Whether one round of the target has the step.
 [[nodiscard]] bool has_step(const AlertCase& alert, const PageNeed& need);
-[[nodiscard]] bool has_fallback(const AlertCase& alert, const Chain& chain);
 
 // The next page does not go back to these people.
 void remember_tried(const Progress& page, PageNeed& need);

@@ -44,11 +44,8 @@ class Escalation {
     if (need && !need->target.empty()) return start(*std::move(need));
     keep_round(KeptPage::Use::kSteps);
     if (is_current && has_told()) return mute_until_tomorrow();
-    const bool is_attended =
-        escalates(chain_.last) && !chain_.last->is_fallback &&
-        (!last_->tried.empty() || reaches_anyone(chain_.part_of(*chain_.last)));
-    is_attended ? alert_.raise(Attention::kEscalating)
-                : alert_.raise(Attention::kUnattended, repeat_time());
+    ring(escalates(chain_.last) && !chain_.last->is_fallback &&
+         (!last_->tried.empty() || reaches_anyone(chain_.part_of(*chain_.last))));
   }
 
  private:
@@ -118,10 +115,12 @@ class Escalation {
       if (need.step > 0) remember_tried(*last_, need);
       return need;
     }
-    if (last.is_fallback || has_told() || falls_back_still() || !has_fallback(alert_, chain_))
+    if (last.is_fallback || has_told() || falls_back_still() || !chain_.has_fallback(alert_))
       return std::nullopt;
     need = chain_.fallback_part();
-    if (last_->tried.empty()) need.also = chain_.first.also;
+    // A policy that has nobody does not keep the former holder from being rung.
+    if (last_->tried.empty() && chain_.pages.size() == 1 && chain_.began != nullptr)
+      need.also = former_holder(alert_, *chain_.began);
     return need;
   }
 
@@ -142,7 +141,7 @@ class Escalation {
     const Progress* page = has_run_out(chain_.own) ? chain_.own->progress() : last_;
     const bool has_escalated =
         page != nullptr && chain_.own == nullptr && !chain_.round.is_fallback;
-    const std::optional<std::chrono::seconds>& pause = alert_.safeguards().repeat_after;
+    const std::optional<std::chrono::seconds>& pause = around_.config.safeguards.repeat_after;
     if (page == nullptr || !(page->ran_out_at || has_escalated) || !pause ||
         crdt::injected(crdt::Bug::kUnansweredPageIsFinal))
       return std::nullopt;
@@ -210,10 +209,13 @@ class Escalation {
     if (need.is_fallback) keep(chain_.own);
     if (!need.is_fallback && falls_back_still()) keep(chain_.of_fallback);
     if (need.earlier ? need.earlier->sends_step : need.is_doubtful) keep_moved_pages();
-    const bool is_attended = !need.is_fallback && reaches_anyone(need);
-    is_attended ? alert_.raise(Attention::kEscalating)
-                : alert_.raise(Attention::kUnattended, repeat_time());
+    ring(!need.is_fallback && reaches_anyone(need));
     alert_.result.needs.push_back(std::move(need));
+  }
+
+  void ring(bool is_attended) {
+    if (is_attended) return alert_.raise(Attention::kEscalating);
+    alert_.raise(Attention::kUnattended, repeat_time());
   }
 
   void hold(const PageHold& window, const std::string& by) {

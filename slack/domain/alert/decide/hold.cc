@@ -73,7 +73,7 @@ crdt::WallTime last_sign_of(const AlertCase& alert, const RecordedAnswer& answer
 // been there would have ended it sooner.
 bool is_added_too_late(const AlertCase& alert, const RecordedAnswer& answer,
                        std::chrono::seconds own_timeout) {
-  const std::optional<std::chrono::seconds>& timeout = alert.safeguards().ack_timeout;
+  const std::optional<std::chrono::seconds>& timeout = alert.around.config.safeguards.ack_timeout;
   return !answer.timeout && !answer.had_timeout && timeout && own_timeout < *timeout &&
          last_sign_of(alert, answer, *timeout) + *timeout <= alert.around.now;
 }
@@ -102,8 +102,8 @@ std::optional<Silence> silence_of_acknowledgement(AlertCase& alert, const Record
     return std::nullopt;
   auto own_timeout = policy_timeout(alert.around, answer, policy);
   if (own_timeout && is_added_too_late(alert, answer, *own_timeout)) own_timeout.reset();
-  const auto timeout =
-      own_timeout || alert.routing.is_request ? std::nullopt : alert.safeguards().ack_timeout;
+  auto timeout = alert.around.config.safeguards.ack_timeout;
+  if (own_timeout || alert.routing.is_request) timeout.reset();
   const crdt::WallTime times_out =
       own_timeout ? alert.around.past(given.at) + *own_timeout : kNever;
   crdt::WallTime lapses = timeout ? last_sign_of(alert, answer, *timeout) + *timeout : kNever;
@@ -143,11 +143,11 @@ std::optional<Silence> silence_of_mute(AlertCase& alert, const RecordedAnswer& a
 
 Standing standing_of(const AlertRecord& record, const Routing& routing, const Settings& settings,
                      const std::string& policy) {
-  const auto is_current = [&](const AlertVersion& seen) {
-    return record.is_this_firing(seen) && covers_severity(seen, routing, settings);
+  const auto is_current = [&](const auto& one) {
+    return covers(record, routing, settings, one.version);
   };
   const auto is_own_page = [&](const PageEntry& entry) {
-    return entry.policy == policy && !entry.is_fallback && is_current(entry.version);
+    return entry.policy == policy && !entry.is_fallback && is_current(entry);
   };
   const bool inherits =
       std::ranges::none_of(record.pages, is_own_page) || record.rerouted_at() != crdt::WallTime();
@@ -176,8 +176,7 @@ Standing standing_of(const AlertRecord& record, const Routing& routing, const Se
       continue;
     standing.latest = &one;
     if (standing.deciding != nullptr &&
-        (is_current(one.version) ? crdt::injected(crdt::Bug::kEarliestAnswerDecides)
-                                 : is_late(one)))
+        (is_current(one) ? crdt::injected(crdt::Bug::kEarliestAnswerDecides) : is_late(one)))
       continue;
     const bool saw_severity =
         covers_severity(one.version, routing, settings) ||

@@ -2,47 +2,30 @@
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include "crdt/base/injected_bugs.h"
 
 namespace slack::alerts {
 namespace {
 
-// Returns those of the routes that can take the alert at another time.
-std::vector<const oncall::Hours*> hours_of_routes(const AlertCase& alert) {
-  std::vector<const oncall::Hours*> all;
+// Notes when the next route opens or closes. Returns false if no route has hours.
+bool watch_hours(AlertCase& alert) {
+  const Surroundings& around = alert.around;
+  const crdt::WallTime tomorrow = around.now + std::chrono::days(1);
+  bool has_hours = false;
   for (const std::string* name : {&alert.routing.service, &alert.routing.passed_on_by}) {
-    const oncall::Service* service = alert.around.config.service(*name);
+    const oncall::Service* service = around.config.service(*name);
     if (service == nullptr) continue;
     for (const oncall::ServiceRoute& route : service->routes) {
-      if (route.hours) all.push_back(&*route.hours);
+      if (!route.hours) continue;
+      has_hours = true;
+      for (const auto& [opens, closes] :
+           route.hours->open_times(around.config.zones, {around.now, tomorrow})) {
+        if (alert.has_passed(opens)) alert.has_passed(closes);
+      }
     }
   }
-  return all;
-}
-
-void watch_hours(const std::vector<const oncall::Hours*>& all, AlertCase& alert) {
-  const crdt::WallTime now = alert.around.now;
-  for (const oncall::Hours* hours : all) {
-    for (const auto& [opens, closes] :
-         hours->open_times(alert.around.config.zones, {now, now + std::chrono::days(1)})) {
-      if (alert.has_passed(opens)) alert.has_passed(closes);
-    }
-  }
-}
-
-// Returns the policy that takes the place of `policy` now, or "" if the alert's others are enough.
-// The hour neither silences an alert nor changes its urgency. It then keeps `policy`.
-std::string policy_of_this_hour(const std::string& policy, const AlertCase& alert) {
-  const Routing& before = alert.routing;
-  const Routing now =
-      routing_of(alert.record.details.value(), alert.around.config, alert.around.now);
-  if (now.policies.contains(policy) || now.policies.empty() || now.is_urgent != before.is_urgent)
-    return policy;
-  const auto other = std::ranges::find_if(
-      now.policies, [&](const std::string& one) { return !before.policies.contains(one); });
-  return other == now.policies.end() ? "" : *other;
+  return has_hours;
 }
 
 }  // namespace
@@ -53,15 +36,19 @@ bool route_by_hour(AlertCase& alert, const Chain& chain, std::optional<PageNeed>
   const bool is_unheard = !need && has_run_out(chain.own) && chain.own->progress()->reached.empty();
   if (!(begins_round || is_unheard) || crdt::injected(crdt::Bug::kRoundKeepsFirstRoute))
     return true;
-  const std::vector<const oncall::Hours*> hours = hours_of_routes(alert);
-  if (hours.empty()) return true;
-  watch_hours(hours, alert);
-  const std::string other = policy_of_this_hour(chain.round.policy, alert);
-  if (other.empty()) return is_unheard;
-  if (other == chain.round.policy || (is_unheard && !alert.around.reach(other).has_anyone_but("")))
-    return true;
+  if (!watch_hours(alert)) return true;
+  const Routing& before = alert.routing;
+  const Routing now =
+      routing_of(alert.record.details.value(), alert.around.config, alert.around.now);
+  // The hour neither silences an alert nor changes its urgency.
+  if (now.policies.empty() || now.is_urgent != before.is_urgent) return true;
+  const auto added = std::ranges::find_if(
+      now.policies, [&](const std::string& one) { return !before.policies.contains(one); });
+  const bool stays = now.policies.contains(chain.round.policy);
+  if (added == now.policies.end()) return stays || is_unheard;
+  if (is_unheard && (stays || !alert.around.reach(*added).has_anyone_but(""))) return true;
   if (!need) need = chain.round;
-  need->target = need->policy = other;
+  if (!stays) need->target = need->policy = *added;
   need->rerouted_at = alert.around.now;
   return true;
 }

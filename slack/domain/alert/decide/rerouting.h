@@ -8,7 +8,7 @@
 
 namespace slack::alerts {
 
-// If `need` begins a round, sends it to the policy of the present hour. After a round that has
+// If `need` begins a round, routes the alert by the present hour. After a round that has
 // reached nobody, one begins as soon as the hours select a policy with people. Returns false if the
 // alert's other policies are enough at this hour.
 [[nodiscard]] bool route_by_hour(AlertCase& alert, const Chain& chain,

@@ -18,14 +18,11 @@ bool was_left_unpaged(const AlertRecord& record, const Routing& routing,
 // answer or a higher severity ends that silence.
 bool was_ended_for_good(const AlertRecord& record, const Routing& routing,
                         const Settings& settings) {
-  const auto covers = [&](const AlertVersion& version) {
-    return record.is_this_firing(version) && covers_severity(version, routing, settings);
-  };
   const Closure* closure = record.overruled_closure();
-  bool has_ended =
-      record.pages.empty() && closure != nullptr && closure->had_ended && covers(closure->version);
+  bool has_ended = record.pages.empty() && closure != nullptr && closure->had_ended &&
+                   covers(record, routing, settings, closure->version);
   for (const PageEntry& entry : record.pages) {
-    if (!covers(entry.version)) continue;
+    if (!covers(record, routing, settings, entry.version)) continue;
     has_ended = entry.had_ended || (entry.outcome && entry.outcome->is_stopped_for_good &&
                                     entry.incident == record.current().incident);
     if (!has_ended) return false;

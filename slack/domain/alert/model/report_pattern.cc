@@ -50,14 +50,6 @@ void note_event(ReportPattern& pattern, const ReportPattern& before, const Repor
 }
 
 // Whether a key's report is about another failure, although no resolution has arrived.
-bool has_lost_resolution(const ReportPattern& before, const ReportedChange& change) {
-  if (change.is_grouped || before.arrived == crdt::WallTime()) return false;
-  if (change.failing_since && before.failing_since != crdt::WallTime())
-    return *change.failing_since > before.failing_since + kStartsDifferMax;
-  return change.arrived > std::max<crdt::WallTime>(before.arrived + kLongSilence,
-                                                   before.stops_at().value_or(before.arrived));
-}
-
 // Returns whether one of the report's members is neither a present nor a recent one.
 bool replace_members(ReportPattern& pattern, const ReportedChange& change) {
   if (pattern.member_left_at + kFormerMembersKeptFor < change.reported)
@@ -132,7 +124,7 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
     next.is_repeated = is_repeated && !change.resolved_at && are_similar_gaps(gap_ms, gap.count());
   } else if (crdt::injected(crdt::Bug::kNewFailureIsRepeat)) {
     return next;
-  } else if (has_lost_resolution(*this, change)) {
+  } else if (!change.is_grouped && has_lost_resolution(change.arrived, change.failing_since)) {
     begin_failure(next, change, arrived);
     fail_anew(next, change);
   } else if (widens || (!members.empty() && !std::ranges::includes(members, change.members))) {
@@ -155,6 +147,13 @@ ReportPattern ReportPattern::after(const ReportedChange& change) const {
   if ((change.is_grouped || next.source == SourceKind::kRepeats) && next.interval_ms == 0)
     next.interval_ms = Millis(kGroupIntervalByDefault).count();
   return next;
+}
+
+bool ReportPattern::has_lost_resolution(crdt::WallTime arrival,
+                                        std::optional<crdt::WallTime> since) const {
+  if (arrived == crdt::WallTime()) return false;
+  if (since && failing_since != crdt::WallTime()) return *since > failing_since + kStartsDifferMax;
+  return arrival > std::max<crdt::WallTime>(arrived + kLongSilence, stops_at().value_or(arrived));
 }
 
 // One longer gap may mean that the sender's interval has been changed. So may a failure that has

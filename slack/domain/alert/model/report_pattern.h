@@ -108,6 +108,9 @@ struct ReportPattern {
   }
 
   [[nodiscard]] ReportPattern after(const ReportedChange& change) const;
+  // Whether a report of a key shows that the failure has ended in between, and is a new one.
+  [[nodiscard]] bool has_lost_resolution(crdt::WallTime arrival,
+                                         std::optional<crdt::WallTime> since) const;
   // Returns the time from which the sender counts as having stopped, if it repeats.
   [[nodiscard]] std::optional<crdt::WallTime> stops_at() const;
 };

@@ -181,9 +181,10 @@ Offer offer_to_acknowledge_all() {
   return offer_command("Acknowledge all my pages", to_text(Acknowledge{.everywhere = true}));
 }
 
-bool has_further_step(const Page& page, const HasAnyoneFrom& has_anyone_from) {
+bool has_further_step(const Page& page, const std::string& author,
+                      const HasAnyoneFrom& has_anyone_from) {
   return !page.policy || page.alerts.is_handover ||
-         has_anyone_from(*page.policy, page.steps.size());
+         has_anyone_from(*page.policy, page.steps.size(), author);
 }
 
 void mark_as_visit(FeatureContext& context, Draft& draft) {
@@ -229,7 +230,7 @@ PageList pages_to_answer(PageList pages, const Command& command, crdt::WallTime 
 void answer_page(Draft& draft, const Page& page, Answer answer) {
   if (answer.kind == AnswerKind::kAcknowledge) return acknowledge_page(draft, page);
   if (answer.kind == AnswerKind::kEscalate && answer.target.empty() &&
-      !has_further_step(page, draft.situation().has_anyone_from)) {
+      !has_further_step(page, draft.actor(), draft.situation().has_anyone_from)) {
     const bool can_fall_back = !PersonId(page.start.target).is_person() &&
                                !page.alerts.is_fallback &&
                                draft.situation().has_fallback(page.start.target);

@@ -44,8 +44,9 @@ inline constexpr std::string_view kNoFurtherStep =
 // Returns why passing a page on may not wake anyone, as markup, or "".
 [[nodiscard]] std::string caveat_of(const Situation& situation, const Answer& answer, bool is_quiet,
                                     bool is_held);
-// Whether `escalate` has a step to go to that would notify someone.
-[[nodiscard]] bool has_further_step(const Page& page, const HasAnyoneFrom& has_anyone_from);
+// Whether `escalate` has a step to go to that would notify someone besides its author.
+[[nodiscard]] bool has_further_step(const Page& page, const std::string& author,
+                                    const HasAnyoneFrom& has_anyone_from);
 // Call it last in a change from outside the incident's channel, which would otherwise suggest that
 // its actor is in that channel.
 void mark_as_visit(FeatureContext& context, Draft& draft);

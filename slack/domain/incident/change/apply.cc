@@ -125,8 +125,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .fields = [&context] { return fields_of(context); },
       .privacy = [&context, id] { return privacy_of(context, id); }};
   situation.complete_person = std::bind_front(complete_person, std::ref(context));
-  situation.has_anyone_from = [&context](const oncall::Policy& policy, std::size_t step) {
-    return oncall::OnCallSetup(context).has_anyone_from(policy, step);
+  situation.has_anyone_from = [&context](const auto&... which) {
+    return oncall::OnCallSetup(context).has_anyone_from(which...);
   };
   situation.is_away = [&context](const std::string& user) {
     oncall::OnCallSetup setup(context);

@@ -42,7 +42,8 @@ struct KnownService {
 };
 
 // See OnCallSetup::has_anyone_from().
-using HasAnyoneFrom = std::function<bool(const oncall::Policy& policy, std::size_t step)>;
+using HasAnyoneFrom =
+    std::function<bool(const oncall::Policy& policy, std::size_t step, const std::string& but)>;
 
 struct Page;
 using PageTest = std::function<bool(const Page&)>;
@@ -85,7 +86,7 @@ struct Situation {
   // See alerts::still_ringing_line().
   std::function<std::string(const std::string& person, const PageTest& is_answered)> still_ringing =
       [](const auto&, const auto&) { return ""; };
-  HasAnyoneFrom has_anyone_from = [](const oncall::Policy& policy, std::size_t step) {
+  HasAnyoneFrom has_anyone_from = [](const oncall::Policy& policy, std::size_t step, const auto&) {
     return step < policy.steps.size();
   };
   std::function<bool(const std::string& user)> is_away = [](const auto&) { return false; };

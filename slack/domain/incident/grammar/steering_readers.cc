@@ -76,14 +76,16 @@ Match read_named_answer(const Input& input, Tokens tokens) {
   const bool has_for = is(tokens[tokens.size() - 2], "for");
   if (!has_for && (tokens.size() > 2 || !is(tokens[0], "ack acknowledge"))) return std::nullopt;
   const Token& name = tokens.back();
-  const OnCallNames known = input.vocabulary.on_call_names();
-  const bool is_name = name.kind == Kind::kUser
-                           ? has_for && name.key != kMe
-                           : name.kind == Kind::kWord && (has_for || !is(name, "all page alert")) &&
-                                 std::ranges::contains(known.all(), name.key);
-  std::string whose = is_name ? name.key : "";
-  if (!is_name && has_for && name.kind == Kind::kWord && known.find_person)
-    whose = known.find_person(plain_text(name.raw));
+  std::string whose;
+  if (name.kind == Kind::kUser && has_for && name.key != kMe) whose = name.key;
+  if (name.kind == Kind::kWord && (has_for || !is(name, "all page alert"))) {
+    const OnCallNames known = input.vocabulary.on_call_names();
+    if (std::ranges::contains(known.all(), name.key)) {
+      whose = name.key;
+    } else if (has_for && known.find_person) {
+      whose = known.find_person(plain_text(name.raw));
+    }
+  }
   if (whose.empty()) return std::nullopt;
   const Tokens head = tokens.first(tokens.size() - (has_for ? 2 : 1));
   const Match match = read_unnamed_command(input, head);

@@ -150,8 +150,9 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   const AlertDetails& stored = *record.details;
   const bool is_new = placement.id.start != record.current().start;
   const Routing own = intake_.route(alert.labels);
-  // A new firing drops the earlier routes, unless it would then wake nobody.
-  if (is_new && own.is_urgent && !own.policies.empty())
+  // A new failure drops the earlier routes, unless it would then wake nobody.
+  if ((is_new || record.pattern().has_lost_resolution(intake_.arrival(), facts.failing_since)) &&
+      own.is_urgent && !own.policies.empty())
     return within_limit(std::move(details), config, began);
   const bool keeps_highest = (facts.is_dated && facts.time < record.reported()) ||
                              crdt::injected(crdt::Bug::kHighestSeverityStays);

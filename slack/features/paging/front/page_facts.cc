@@ -228,7 +228,7 @@ class Briefer {
         {"Next", next ? comma_list(next->people, label) + ", in " + rough_duration(next->at - now_)
                       : "Nobody else is paged"});
     briefing_.can_escalate =
-        has_further_step(page_, std::bind_front(&OnCallSetup::has_anyone_from, &setup_)) ||
+        has_further_step(page_, reader_, std::bind_front(&OnCallSetup::has_anyone_from, &setup_)) ||
         !fallback_steps(found_.incident, page_, setup_).empty();
   }
 

@@ -114,9 +114,10 @@ void Handoffs::person_changed(const std::string& user) {
 }
 
 void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
-                                const Schedule& schedule, const Handoff& handoff) {
+                                const Schedule& schedule, const Handoff& handoff,
+                                const std::set<std::string>& on_call) {
   const crdt::WallTime now = setup.peer().now;
-  if (handoff.number == 1 || handoff.at + kHandoffNewsFor < now) return;
+  if (handoff.number <= 1 || handoff.at + kHandoffNewsFor < now) return;
   // Someone who gains a Slack account has another id, and the same shift.
   std::set<std::string> before;
   for (const std::string& user : split_names(handoff.from))
@@ -126,8 +127,8 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
   People changed;
   std::ranges::set_symmetric_difference(before, after, std::back_inserter(changed));
   for (const std::string& user : changed) {
-    if (setup.contacts(user).empty()) continue;
-    People others(after.begin(), after.end());
+    if (setup.contacts(user).empty() || after.contains(user) != on_call.contains(user)) continue;
+    People others(on_call.begin(), on_call.end());
     std::erase(others, user);
     const Addressee to(context_, outboxes_, user);
     std::string text = shift_ended_text(to.bold(name), others);
@@ -213,6 +214,7 @@ void Handoffs::examine(const std::string& name) {
   announce_coming_shifts(context_, outboxes_, setup, name, *schedule);
 
   const std::set<std::string> on_call(duty.people.begin(), duty.people.end());
+  announce_handoff(setup, name, *schedule, last, on_call);
   if (last.number == 0 || last.to != join_names(on_call)) {
     // Peers whose clocks or data differ must not overrule each other, so only the owner writes.
     if (!context_.owns(kPagingOwnerKey)) return queue_.wait_until(name, steady + work::kOwnerWait);
@@ -230,7 +232,6 @@ void Handoffs::examine(const std::string& name) {
   // Both sides of a partition may have made a handoff, to different people.
   for (const std::string& user : schedule->people())
     store_shift_persona(context_, user, first, on_call.contains(user) ? schedule->persona : "");
-  announce_handoff(setup, name, *schedule, last);
 }
 
 }  // namespace slack::paging

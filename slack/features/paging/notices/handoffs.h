@@ -43,8 +43,9 @@ class Handoffs final : public work::Worker {
   // For a change that may have deactivated or reactivated the user.
   void person_changed(const std::string& user);
   void examine(const std::string& name);
+  // Tells those for whom the handoff still holds, now that `on_call` are on call.
   void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
-                        const Handoff& handoff);
+                        const Handoff& handoff, const std::set<std::string>& on_call);
 
   // `stored` is the document at schedule_key().
   void announce_leavers(OnCallSetup& setup, const std::string& name, const Schedule& schedule,

@@ -125,6 +125,7 @@ crdt::Result<WatchedAlert*> AlertWatch::watched(const std::string& key) {
   if (!record) return record.error();
   if (!record->details || !record->firing()) return nullptr;
   firing_keys_.insert(key);
+  unread_keys_.erase(key);
   alerts::Alert& alert = record->details->alert;
   alerts::Caption caption = alerts::caption_of(alert);
   keys_by_name_[caption.name].insert(key);

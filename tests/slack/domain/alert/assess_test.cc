@@ -54,9 +54,10 @@ struct AssessedRecord {
     const PeerView peer{
         kFiredAt + 2min, settings, {}, [](const std::string&) { return crdt::Document(); }, {}};
     const oncall::Maintenance maintenance(peer, {}, {});
-    const Reach reach{oncall::Policy{{{{"U1"}}, {{"U2"}}}}, {{"U1"}, {"U2"}}};
+    const std::optional policy = oncall::Policy{{{{"U1"}}, {{"U2"}}}};
+    const Reach reach{{{"U1"}, {"U2"}}};
     const auto policy_of = [&](const auto&) -> const std::optional<oncall::Policy>& {
-      return reach.policy;
+      return policy;
     };
     return assess(record, routing,
                   {.now = peer.now,
