@@ -173,6 +173,9 @@ enum class Bug {
   kEscalationRingsItsAuthor,
   kAnswerGuessesPolicy,
   kResolveClosesUnasked,
+  // Needless work, which tests/work finds.
+  kEveryChangeIsReread,
+  kSettingsAreNotIndexed,
 };
 
 #ifdef MUSTER_PLANTED

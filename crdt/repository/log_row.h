@@ -9,7 +9,9 @@
 
 #include <compare>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "crdt/base/bytes.h"
@@ -36,6 +38,29 @@ struct StoreDigest {
   bool operator==(const StoreDigest&) const = default;
 };
 
+// What a change did to one document. The default stands for anything.
+struct Touch {
+  // An *area* is all paths that begin with the same character.
+  [[nodiscard]] static constexpr std::uint64_t area_of(std::string_view path) {
+    return path.empty() ? 1 : std::uint64_t{1} << (static_cast<unsigned char>(path.front()) % 64);
+  }
+
+  // Whether it has written or removed something in the path's area.
+  [[nodiscard]] bool includes(std::string_view path) const { return (areas & area_of(path)) != 0; }
+  [[nodiscard]] bool is_within(std::initializer_list<std::string_view> paths) const {
+    std::uint64_t others = areas;
+    for (const std::string_view path : paths) others &= ~area_of(path);
+    return others == 0;
+  }
+
+  std::uint64_t areas = UINT64_MAX;  // Packed idempotency markers are in none.
+  // False only if its author had seen every change to the document that this store had, and it has
+  // left no other value beside one of its own, as an edit of an outdated form does.
+  bool has_crossed = true;
+
+  bool operator==(const Touch&) const = default;
+};
+
 struct LogRow {
   // Where the change came from:
   // - {epoch, seq}: its author pushed it, and has it in that row of its own log.
@@ -49,6 +74,8 @@ struct LogRow {
   // epoch's counter in each of `documents` before the change. A peer that has all earlier rows
   // lacks only the dots above these counters.
   std::vector<std::uint64_t> previous_counters;
+  // One for each of `documents`, or none. They are not stored, so only recent rows have them.
+  std::vector<Touch> touches{};
 
   bool operator==(const LogRow&) const = default;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/injected_bugs.h"
 #include "crdt/repository/components/repository_state.h"
 #include "crdt/repository/keyspace.h"
 
@@ -18,7 +19,9 @@ Result<Document> ReadView::copy_of(const std::string& key) {
 }
 
 const Document* ReadView::peek(const std::string& key) {
-  const CachedDocument* entry = state_.documents.fully_cached(key);
+  const CachedDocument* entry = injected(Bug::kEveryChangeIsReread)
+                                    ? state_.documents.fully_cached(key)
+                                    : state_.documents.cached(key);
   return entry == nullptr ? nullptr : &entry->document;
 }
 

@@ -32,7 +32,7 @@ class ReadView {
 
   [[nodiscard]] Result<DocumentHandle> document(const std::string& key);
   [[nodiscard]] Result<Document> copy_of(const std::string& key);
-  // Returns what copy_of() would copy from the cache, or nullptr. It evicts nothing.
+  // Returns the document if it is in the cache, or nullptr. It evicts nothing.
   [[nodiscard]] const Document* peek(const std::string& key);
   // Returns the version vector, and reads only one row.
   [[nodiscard]] Result<VersionVector> version(const std::string& key);

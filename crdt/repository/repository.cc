@@ -5,6 +5,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/repository/components/repository_state.h"
 #include "crdt/repository/keyspace.h"
 
@@ -25,6 +26,31 @@ bool exceeds_size_limit(const Document& document, const Delta& delta, ReplicaId 
   return after.estimated_size() > limit && after.estimated_size() > document.estimated_size();
 }
 
+// Returns the heads of the document after one event of `author`. A head stays until a later event
+// has seen it, because Delta::after omits only what its author's earlier events had seen.
+std::vector<ReplicaId> heads_after(const CachedDocument& entry, const Delta& event,
+                                   ReplicaId author) {
+  std::vector<ReplicaId> heads{author};
+  for (const auto& [replica, counter] : entry.document.version().entries()) {
+    if (replica != author && event.after.of(replica) < counter &&
+        (!entry.heads || std::ranges::contains(*entry.heads, replica)))
+      heads.push_back(replica);
+  }
+  return heads;
+}
+
+Touch touch_of(const Delta& delta, const Touched& touched, const CachedDocument& after) {
+  if (injected(Bug::kEveryChangeIsReread)) return {};
+  const auto has_sibling = [&](const Leaf& leaf) {
+    return after.document.at(leaf.path).size() > 1;
+  };
+  Touch touch{.areas = 0,
+              .has_crossed = !after.heads || after.heads->size() > 1 ||
+                             std::ranges::any_of(delta.written, has_sibling)};
+  for (const std::string& group : touched.groups) touch.areas |= Touch::area_of(group);
+  return touch;
+}
+
 }  // namespace
 
 bool is_written_by(const Change& change, ReplicaId epoch) {
@@ -42,6 +68,10 @@ Repository::Repository(std::unique_ptr<RepositoryState> state)
     : ReadView(*state), owned_state_(std::move(state)) {}
 
 Repository::~Repository() = default;
+
+void Repository::on_document_change(std::function<void(const std::string&)> listener) {
+  state_.documents.on_change = std::move(listener);
+}
 
 void Repository::use(Transaction& txn) {
   state_.txn = &txn;
@@ -92,8 +122,15 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
     if (!loaded) return loaded.error();
     CachedDocument& entry = **loaded;
     const std::uint64_t own_before = entry.document.version().of(self);
-    if (!state_.documents.apply(txn, part.key, entry, part.delta, self, head() + 1)) continue;
+    // Any other delta can stand for several events, and does not say what each had seen.
+    std::optional<std::vector<ReplicaId>> heads;
+    if (own) heads = std::vector{self};
+    if (source.seq != 0) heads = heads_after(entry, part.delta, source.epoch);
+    const auto touched = state_.documents.apply(txn, part.key, entry, part.delta, self, head() + 1);
+    if (!touched) continue;
+    entry.heads = std::move(heads);
     row.documents.push_back(part.key);
+    row.touches.push_back(touch_of(part.delta, *touched, entry));
     if (own) row.previous_counters.push_back(own_before);
     // The digest includes the records that have just expired.
     if (state_.expiry.follow(part.key, entry.document)) state_.digest.invalidate(txn);

@@ -72,6 +72,9 @@ class Repository final : public ReadView {
   Repository& operator=(const Repository&) = delete;
   ~Repository();
 
+  // `listener` gets the key of each document that changes. It must not use the store.
+  void on_document_change(std::function<void(const std::string& key)> listener);
+
   // Sets the transaction for all calls, including those to the parts, until the next use().
   void use(Transaction& txn);
   // Loads the state. Returns an error if the newest log row is corrupt. The repository is usable

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <span>
@@ -31,12 +32,11 @@
 namespace node {
 
 class AdminStreams;
-class SettingsCopy;
 class PendingRemoval;
 struct AdminContext;
 struct AdminRequest;
 struct ClusterHealth;
-struct ScannedPreview;
+struct Preview;
 
 // Like slack::LongWork.
 using AdminWork = std::function<bool(AdminContext&, slack::Budget&)>;
@@ -76,13 +76,13 @@ struct AdminContext {
   PendingRemoval& removal;
   // See slack::FeatureContext::queue_long().
   std::function<bool(const slack::LongKind&, AdminWork)> queue_long;
-  SettingsCopy& settings;
+  slack::DocumentReader& documents;  // Those of `repository`.
   // Sends the reply once the linked peers have row `seq`, or after ReplicaConfig::reply_hold_max.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;
   std::function<slack::ClusterView()> cluster;
   std::function<SlackState()> slack_state;  // May send a probe, whose result a later call returns.
-  const ScannedPreview* preview = nullptr;  // Set if the request is served again after its scan.
+  std::shared_ptr<Preview> preview;         // Set if the request is served again. See previews.h.
   std::function<ClusterHealth()> cluster_health{};
 };
 

@@ -11,7 +11,6 @@
 #include "node/admin/config_key.h"
 #include "node/admin/people_changes.h"
 #include "node/admin/previews.h"
-#include "node/admin/settings_copy.h"
 #include "node/state/keyring.h"
 #include "node/state/older_peer.h"
 #include "slack/base/json/json_file.h"
@@ -20,6 +19,7 @@
 #include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -161,9 +161,10 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
 // The version is that of the file's sections, or of only its entries. "none" asks for new entries.
 bool has_version(std::string_view version, const nlohmann::json& file, const StoredSettings& stored,
                  bool prune) {
-  if (version == settings_version(stored_sections(file, stored))) return true;
   const StoredSettings entries = stored_entries(file, stored);
-  return !prune && (version == settings_version(entries) || (version == "none" && entries.empty()));
+  if (!prune && (version == settings_version(entries) || (version == "none" && entries.empty())))
+    return true;
+  return version == settings_version(stored_sections(file, stored));
 }
 
 // Returns false after a refusal.
@@ -184,7 +185,7 @@ nlohmann::json setting_to_store(AdminContext& context, const std::string& key,
                                 const nlohmann::json& value) {
   if (!key.starts_with(slack::oncall::kScheduleKeys))
     return slack::app_hooks().respelled(key, value);
-  const auto stored = context.settings.current();
+  const auto stored = slack::stored_settings(context.documents);
   return slack::app_hooks().respelled(
       key, stored ? resolved_setting(key, value, **stored, view_of_peer(context)) : value);
 }
@@ -194,15 +195,17 @@ slack::PeerView view_of_peer(AdminContext& context) {
                                                                 crdt::WallTime time) {
     return lookup ? lookup(zone, time) : std::nullopt;
   };
-  return {context.now.wall,
-          context.config.app,
-          utc_offset,
-          [&context](const std::string& key) { return context.repository.copy_of(key); },
-          [&context](std::string_view prefix) {
-            return context.repository.document_keys(prefix, {}, SIZE_MAX);
-          },
-          has_older_peer(context.peer),
-          [&context] { return member_names(context.config.name, context.peer); }};
+  return {
+      context.now.wall,
+      context.config.app,
+      utc_offset,
+      [&store = context.repository](const std::string& key) { return store.copy_of(key); },
+      [&store = context.repository](std::string_view prefix) {
+        return store.document_keys(prefix, {}, SIZE_MAX);
+      },
+      has_older_peer(context.peer),
+      [&config = context.config, peer = context.peer] { return member_names(config.name, peer); },
+      &context.documents};
 }
 
 void serve_section(AdminContext& context, const AdminRequest& request) {
@@ -213,18 +216,18 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
   if (section.empty() || shared == keys.end()) {
     return refuse(context, request, 400, "\"section\" must name a section of `muster apply`");
   }
-  const auto stored = context.settings.current();
+  const auto stored = slack::stored_settings(context.documents);
   if (!stored) return refuse(context, request, 503, stored.error().message);
   const std::string name(request.query.at("name"));
   nlohmann::json wanted{{section, nlohmann::json::object()}};
   if (const auto found = (*stored)->find(std::string(shared->key) + name); !name.empty())
-    wanted[section][name] = found == (*stored)->end() ? nlohmann::json() : found->second.value;
+    wanted[section][name] = found == (*stored)->end() ? nlohmann::json() : found->second.value();
   if (!authorize_caller(context, request, wanted, **stored)) return;
   const StoredSettings chosen = (name.empty() ? stored_sections : stored_entries)(wanted, **stored);
   nlohmann::json value = nlohmann::json::object();
   nlohmann::json conflicts = nlohmann::json::array();
   for (const auto& [key, one] : chosen) {
-    (shared->is_family() ? value[key.substr(shared->key.size())] : value) = one.value;
+    (shared->is_family() ? value[key.substr(shared->key.size())] : value) = one.value();
     for (nlohmann::json sibling : one.siblings) {
       sibling["key"] = key;
       conflicts.push_back(std::move(sibling));
@@ -247,9 +250,9 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   }
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse_file(400, concern.error());
-  const auto file = slack::parse_edited_file(request.http.body);
+  auto file = slack::parse_edited_file(request.http.body);
   if (!file) return refuse_file(400, file.error());
-  const auto stored = context.settings.current();
+  const auto stored = slack::stored_settings(context.documents);
   if (!stored) return refuse_file(503, stored.error());
   if (!authorize_caller(context, request, *file, **stored)) return;
   const bool prune = request.query.at("prune") == "true";
@@ -257,21 +260,20 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
       !has_version(request.query.at("if_version"), *file, **stored, prune)) {
     return refuse_file(409, crdt::Error("someone has changed these settings since you read them"));
   }
-  const slack::PeerView peer = view_of_peer(context);
-  auto plan = plan_apply(*file, **stored, prune, &peer);
-  if (!plan) return refuse_file(400, plan.error());
-  if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
-  const auto scan =
-      scan_for_preview(context, request, *plan->proposal, context.settings.generation());
-  if (!scan) return refuse_file(503, scan.error());
-  if (*scan == nullptr) return;
-  if (const auto refusal = review_effects(request, **stored, **scan, *plan))
+  const auto preview = preview_change(context, request, *std::move(file), {.prune = prune});
+  if (!preview) return refuse_file(503, preview.error());
+  if (*preview == nullptr) return;
+  if (const auto& error = (*preview)->planner.error) return refuse_file(400, *error);
+  ApplyPlan& plan = (*preview)->planner.plan;
+  if (!plan.refusal.empty()) return refuse_file(400, crdt::Error(plan.refusal));
+  const slack::changes::ImpactScan& scan = (*preview)->scan.value();
+  if (const auto refusal = review_effects(request, **stored, scan, plan))
     return refuse_file(refusal->status, crdt::Error(refusal->why));
-  const nlohmann::json body = describe_plan(request, *plan, **scan);
+  nlohmann::json body = describe_plan(request, plan, scan);
   if (request.query.at("dry_run") == "true") return answer(context, request, body);
-  const auto row = store_plan(context, request, *plan);
+  const auto row = store_plan(context, request, std::move(plan));
   if (!row) return refuse_file(503, row.error());
-  context.answer_when_replicated(request, *row, *concern, body);
+  context.answer_when_replicated(request, *row, *concern, std::move(body));
 }
 
 }  // namespace node

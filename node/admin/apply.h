@@ -8,7 +8,7 @@
 
 namespace node {
 
-// Valid as long as the context.
+// Valid as long as the replica.
 [[nodiscard]] slack::PeerView view_of_peer(AdminContext& context);
 
 // Returns a section or an entry for `muster apply`, and the `if_version` that protects it.

@@ -21,64 +21,22 @@
 namespace node {
 namespace {
 
-crdt::Result<void> plan_key(const std::string& key, const std::string& path,
-                            const nlohmann::json& given, const StoredSettings& stored,
-                            ApplyPlan& plan) {
-  const nlohmann::json value = slack::app_hooks().respelled(key, given);
-  if (!value.is_null()) {
-    if (const auto valid = check_config_value(key, slack::json_text(value)); !valid) {
-      const std::string& message = valid.error().message;
-      // For a string, the check would blame the JSON syntax.
-      if (message.starts_with("$: expected an object")) {
-        return crdt::Error(path + ": expected an object, or null to delete it");
-      }
-      return crdt::Error(path + (message.starts_with('$') ? message.substr(1) : ": " + message));
-    }
-  }
-  const auto found = stored.find(key);
-  const StoredSetting current = found == stored.end() ? StoredSetting{} : found->second;
-  if (current.value != value || !current.siblings.is_null()) {
-    plan.changes.push_back({key, path, current.value, value});
-  }
-  return {};
-}
+using slack::work::Steps;
 
-crdt::Result<void> plan_family(const slack::SharedKey& family, const nlohmann::json& items,
-                               const StoredSettings& stored, bool prune, ApplyPlan& plan) {
-  const std::string path = "$." + std::string(family.section);
-  if (!items.is_object())
-    return crdt::Error(path + ": expected an object with a key for each name");
-  std::size_t count = 0;
-  for (const auto& item : items.items()) {
-    const auto planned = plan_key(std::string(family.key) + item.key(), path + '.' + item.key(),
-                                  item.value(), stored, plan);
-    if (!planned) return planned;
-    if (!item.value().is_null()) ++count;
-  }
-  for (auto at = stored.lower_bound(family.key);
-       at != stored.end() && at->first.starts_with(family.key); ++at) {
-    const auto& [key, current] = *at;
-    if (current.value.is_null()) continue;
-    const std::string name = key.substr(family.key.size());
-    if (items.contains(name)) continue;
-    const std::string unlisted = std::string(path).append(".").append(name);
-    prune ? plan.changes.push_back({key, unlisted, current.value, {}})
-          : plan.kept.push_back(unlisted);
-    if (!prune) ++count;
-  }
-  if (count <= family.count_max) return {};
-  return crdt::Error(path + ": the cluster would have " + std::to_string(count) +
-                     ", and the limit is " + std::to_string(family.count_max));
-}
+// Reading this many entries of a file takes as long as a usual step.
+constexpr std::size_t kEntriesPerStep = 10;
 
 // Families come first, in alphabetical order.
-std::vector<slack::SharedKey> apply_sections() {
-  std::vector<slack::SharedKey> sections = slack::app_hooks().shared_keys;
-  std::erase_if(sections, [](const slack::SharedKey& key) { return key.section.empty(); });
-  std::ranges::stable_sort(sections, {}, [](const slack::SharedKey& key) {
-    return std::pair(!key.is_family(), key.is_family() ? key.section : std::string_view());
-  });
-  return sections;
+const std::vector<slack::SharedKey>& apply_sections() {
+  static const std::vector<slack::SharedKey> kSections = [] {
+    std::vector<slack::SharedKey> sections = slack::app_hooks().shared_keys;
+    std::erase_if(sections, [](const slack::SharedKey& key) { return key.section.empty(); });
+    std::ranges::stable_sort(sections, {}, [](const slack::SharedKey& key) {
+      return std::pair(!key.is_family(), key.is_family() ? key.section : std::string_view());
+    });
+    return sections;
+  }();
+  return kSections;
 }
 
 crdt::Result<void> check_top_level(const nlohmann::json& file,
@@ -99,14 +57,15 @@ crdt::Result<void> check_top_level(const nlohmann::json& file,
   return {};
 }
 
-// Returns the file with its people as they are stored. They can be new in the same file. A value
-// that is already stored stays as it is, even if one of its people is gone.
-crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file,
-                                                  const slack::ApplyPreview& stored) {
+// Writes the file's people as they are stored. They can be new in the same file. A value that is
+// already stored stays as it is, even if one of its people is gone.
+crdt::Result<void> resolve_people_in(nlohmann::json& file, const slack::ApplyPreview& stored) {
   slack::ApplyPreview known{file, stored.values, stored.peer, stored.stored};
-  for (const auto& person : slack::child(file, "people").items())
-    known.values[std::string(slack::users::kPeopleKeys) + person.key()] =
-        slack::json_text(person.value());
+  for (const auto& person : slack::child(file, "people").items()) {
+    std::string key = std::string(slack::users::kPeopleKeys) + person.key();
+    if (std::string text = slack::json_text(person.value()); text != stored.value(key))
+      known.values[std::move(key)] = std::move(text);
+  }
   for (const slack::SharedKey& shared : apply_sections()) {
     const std::string section(shared.section);
     if (shared.resolve == nullptr || !file.contains(section)) continue;
@@ -123,7 +82,7 @@ crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file,
     if (const auto done = shared.resolve(known, "$." + section, value); !done) return done.error();
     if (!unchanged.empty()) value.update(unchanged);
   }
-  return {boost::system::in_place_value, std::move(file)};
+  return {};
 }
 
 void add_differences(const std::string& path, const nlohmann::json& before,
@@ -149,20 +108,6 @@ void hide_secrets(const slack::SharedKey& shared, std::string_view key, nlohmann
   for (const auto& item : value.items()) hide_secrets(shared, item.key(), item.value());
 }
 
-crdt::Result<void> plan_sections(const nlohmann::json& file, const StoredSettings& stored,
-                                 bool prune, ApplyPlan& plan) {
-  for (const slack::SharedKey& shared : apply_sections()) {
-    const nlohmann::json* value = slack::member(file, shared.section);
-    if (value == nullptr) continue;
-    const auto planned = shared.is_family()
-                             ? plan_family(shared, *value, stored, prune, plan)
-                             : plan_key(std::string(shared.key), "$." + std::string(shared.section),
-                                        *value, stored, plan);
-    if (!planned) return planned;
-  }
-  return {};
-}
-
 // Makes the plan's changes lead to the values that the renames have left. A key that is in no
 // section gets no path.
 void adopt_values(const slack::ApplyPreview& before, const slack::ApplyPreview& after,
@@ -186,43 +131,13 @@ void adopt_values(const slack::ApplyPreview& before, const slack::ApplyPreview& 
   }
 }
 
-// Returns why the cluster cannot use the planned values.
-crdt::Result<void> review_plan(const nlohmann::json& file, const slack::ApplyPreview& before,
-                               const StoredSettings& stored,
-                               const std::vector<slack::changes::Rename>& renames,
-                               ApplyPlan& plan) {
-  slack::ApplyPreview after{file, {}, before.peer, &stored};
-  for (const PlannedChange& change : plan.changes)
-    after.values[change.key] = slack::json_text(change.after);
-  if (after.peer != nullptr) {
-    if (const auto done = carry_out_renames(renames, before, after); !done) return done;
-    adopt_values(before, after, stored, plan);
-    plan.proposal = std::make_shared<slack::changes::Proposal>(before, after, renames);
-    after.concerned = plan.proposal->new_values.concerned;
-    if (const auto admitted = admit_references(*plan.proposal); !admitted) return admitted;
-    std::ranges::move(reference_warnings(*plan.proposal), std::back_inserter(plan.warnings));
-    plan.on_call_changes = on_call_changes(*plan.proposal);
-    plan.warnings.append_range(plan.on_call_changes);
-  }
-  crdt::Result<void> result;
-  for (const slack::SharedKey& shared : apply_sections()) {
-    if (shared.review != nullptr) shared.review(after, plan.warnings);
-    if (after.peer == nullptr) continue;
-    auto admitted = slack::changes::admit_keys(after, shared);
-    if (admitted) admitted = review_mistakes(shared, before, after, renames, plan.warnings);
-    if (admitted && shared.admit != nullptr) admitted = shared.admit(after);
-    if (!admitted) result = admitted;
-  }
-  return result;
-}
-
 // A rename counts as an edit of the former entry too.
 crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::string& name,
                                    nlohmann::json after, const StoredSettings& stored,
                                    const slack::AuthorizeEdit& authorize) {
   const auto stored_value = [&](const std::string& one) {
     const auto found = stored.find(std::string(shared.key) + one);
-    return found == stored.end() ? nlohmann::json() : found->second.value;
+    return found == stored.end() ? nlohmann::json() : found->second.value();
   };
   nlohmann::json before = stored_value(name);
   if (slack::member(after, slack::changes::kRenamedFrom) != nullptr) {
@@ -234,30 +149,153 @@ crdt::Result<void> authorize_entry(const slack::SharedKey& shared, const std::st
 
 }  // namespace
 
+ApplyPlanner::ApplyPlanner(nlohmann::json given, const StoredSettings& stored, bool prune,
+                           const slack::PeerView* peer)
+    : file_(std::move(given)),
+      stored_(stored),
+      prune_(prune),
+      before_{file_, {}, peer, &stored},
+      after_{file_, {}, peer, &stored} {
+  for (const nlohmann::json& section : file_) stage_weight_ += section.size() / kEntriesPerStep;
+}
+
+void ApplyPlanner::add_stage(Steps& steps, std::function<void(Steps&)> stage) {
+  const auto if_usable = [this, stage = std::move(stage)](Steps& inner) {
+    if (is_usable()) stage(inner);
+  };
+  steps.nest(if_usable, stage_weight_);
+}
+
+bool ApplyPlanner::admits(const crdt::Result<void>& result) {
+  if (!result) plan.refusal = result.error().message;
+  return result.has_value();
+}
+
+void ApplyPlanner::add_steps(Steps& steps) {
+  if (const auto valid = check_top_level(file_, apply_sections()); !valid) {
+    error = valid.error();
+    return;
+  }
+  if (before_.peer != nullptr) {
+    add_stage(steps, [this](Steps&) { take_renames(); });
+    add_stage(steps, [this](Steps&) { std::ignore = admits(resolve_people_in(file_, before_)); });
+  }
+  add_stage(steps, [this](Steps& inner) {
+    for (const slack::SharedKey& shared : apply_sections()) plan_section(inner, shared);
+  });
+  add_stage(steps, [this](Steps&) { propose(); });
+  if (before_.peer != nullptr) {
+    add_stage(steps, [this](Steps& inner) {
+      plan.warnings.append_range(reference_warnings(*plan.proposal));
+      add_on_call_changes(inner, *plan.proposal, plan.on_call_changes);
+      inner.then([this] { plan.warnings.append_range(plan.on_call_changes); });
+    });
+  }
+  add_stage(steps, [this](Steps& inner) {
+    for (const slack::SharedKey& shared : apply_sections()) review_section(inner, shared);
+  });
+}
+
+void ApplyPlanner::take_renames() {
+  slack::users::SharedReader reader(before_);
+  auto taken = slack::changes::take_renames(file_, reader, plan.warnings);
+  if (taken) {
+    renames_ = *std::move(taken);
+  } else {
+    error = taken.error();
+  }
+}
+
+void ApplyPlanner::plan_section(Steps& steps, const slack::SharedKey& shared) {
+  const nlohmann::json* value = slack::member(file_, shared.section);
+  if (value == nullptr) return;
+  const std::string path = "$." + std::string(shared.section);
+  if (!shared.is_family())
+    return steps.then([=, this, &shared] { plan_key(std::string(shared.key), path, *value); });
+  steps.repeat([=, this, &shared, item = value->begin()]() mutable {
+    if (!error && !value->is_object())
+      error = crdt::Error(path + ": expected an object with a key for each name");
+    for (std::size_t i = 0; i < kEntriesPerStep && !error && item != value->end(); ++i, ++item)
+      plan_key(std::string(shared.key) + item.key(), path + '.' + item.key(), *item);
+    if (!error && item == value->end()) plan_unlisted(shared, *value);
+    return error || item == value->end();
+  });
+}
+
+void ApplyPlanner::plan_key(const std::string& key, const std::string& path,
+                            const nlohmann::json& given) {
+  if (error) return;
+  const nlohmann::json value = slack::app_hooks().respelled(key, given);
+  const std::string text = slack::json_text(value);
+  if (const auto valid = value.is_null() ? crdt::Result<void>() : check_config_value(key, text);
+      !valid) {
+    const std::string& message = valid.error().message;
+    // For a string, the check would blame the JSON syntax.
+    error =
+        crdt::Error(path + (message.starts_with("$: expected an object")
+                                ? ": expected an object, or null to delete it"
+                                : (message.starts_with('$') ? message.substr(1) : ": " + message)));
+    return;
+  }
+  const auto found = stored_.find(key);
+  const bool has_siblings = found != stored_.end() && !found->second.siblings.is_null();
+  if (!has_siblings && before_.value(key) == text) return;
+  nlohmann::json current = found == stored_.end() ? nlohmann::json() : found->second.value();
+  if (has_siblings || current != value)
+    plan.changes.push_back({key, path, std::move(current), value});
+}
+
+void ApplyPlanner::plan_unlisted(const slack::SharedKey& family, const nlohmann::json& items) {
+  const std::string path = "$." + std::string(family.section);
+  std::size_t count = 0;
+  for (const nlohmann::json& item : items) count += item.is_null() ? 0U : 1U;
+  for (auto at = stored_.lower_bound(family.key);
+       at != stored_.end() && at->first.starts_with(family.key); ++at) {
+    const auto& [key, current] = *at;
+    const std::string_view name = std::string_view(key).substr(family.key.size());
+    if (!current.is_set() || items.contains(name)) continue;
+    std::string unlisted = crdt::concat(path, ".", name);
+    prune_ ? plan.changes.push_back({key, std::move(unlisted), current.value(), {}})
+           : plan.kept.push_back(std::move(unlisted));
+    if (!prune_) ++count;
+  }
+  if (count <= family.count_max) return;
+  error = crdt::Error(path + ": the cluster would have " + std::to_string(count) +
+                      ", and the limit is " + std::to_string(family.count_max));
+}
+
+void ApplyPlanner::propose() {
+  for (const PlannedChange& change : plan.changes)
+    after_.values[change.key] = slack::json_text(change.after);
+  if (after_.peer == nullptr || !admits(carry_out_renames(renames_, before_, after_))) return;
+  adopt_values(before_, after_, stored_, plan);
+  plan.proposal = std::make_shared<slack::changes::Proposal>(before_, after_, renames_);
+  after_.concerned = plan.proposal->new_values.concerned;
+  std::ignore = admits(admit_references(*plan.proposal));
+}
+
+// Of several refusals, the last one counts.
+void ApplyPlanner::review_section(Steps& steps, const slack::SharedKey& shared) {
+  if (shared.review != nullptr)
+    steps.nest([this, &shared](Steps& inner) { shared.review(inner, after_, plan.warnings); });
+  if (after_.peer == nullptr) return;
+  const auto admit = [this, &shared] {
+    if (admits(slack::changes::admit_keys(after_, shared)) &&
+        admits(review_mistakes(shared, before_, after_, renames_, plan.warnings)) &&
+        shared.admit != nullptr)
+      std::ignore = admits(shared.admit(after_));
+  };
+  steps.then(admit, shared.admit != nullptr ? stage_weight_ : 1);
+}
+
 crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSettings& stored,
                                    bool prune, const slack::PeerView* peer) {
-  if (const auto valid = check_top_level(given, apply_sections()); !valid) return valid.error();
-  ApplyPlan plan;
-  nlohmann::json file = given;
-  const slack::ApplyPreview before{given, {}, peer, &stored};
-  std::vector<slack::changes::Rename> renames;
-  if (peer != nullptr) {
-    slack::users::SharedReader reader(before);
-    auto taken = slack::changes::take_renames(file, reader, plan.warnings);
-    if (!taken) return taken.error();
-    renames = *std::move(taken);
-    auto resolved = with_resolved_people(std::move(file), before);
-    if (!resolved) {
-      plan.refusal = resolved.error().message;
-      return plan;
-    }
-    file = *std::move(resolved);
-  }
-  if (const auto planned = plan_sections(file, stored, prune, plan); !planned)
-    return planned.error();
-  if (const auto admitted = review_plan(file, before, stored, renames, plan); !admitted)
-    plan.refusal = admitted.error().message;
-  return plan;
+  ApplyPlanner planner(given, stored, prune, peer);
+  Steps steps;
+  planner.add_steps(steps);
+  steps.run_all();
+  if (planner.error) return *planner.error;
+  return std::move(planner.plan);
 }
 
 nlohmann::json file_with_setting(const std::string& key, const nlohmann::json& value) {
@@ -271,9 +309,8 @@ nlohmann::json file_with_setting(const std::string& key, const nlohmann::json& v
 
 nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& value,
                                 const StoredSettings& stored, const slack::PeerView& peer) {
-  const nlohmann::json file = file_with_setting(key, value);
-  const auto resolved = with_resolved_people(file, {file, {}, &peer, &stored});
-  return resolved ? resolved->front().front() : value;
+  nlohmann::json file = file_with_setting(key, value);
+  return resolve_people_in(file, {file, {}, &peer, &stored}) ? file.front().front() : value;
 }
 
 StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings& stored) {
@@ -281,20 +318,24 @@ StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings&
   for (const slack::SharedKey& shared : apply_sections()) {
     if (slack::member(file, shared.section) == nullptr) continue;
     for (const auto& entry : stored) {
-      if (shared.covers(entry.first) && !entry.second.value.is_null()) chosen.insert(entry);
+      if (shared.covers(entry.first) && entry.second.is_set()) chosen.insert(entry);
     }
   }
   return chosen;
 }
 
 StoredSettings stored_entries(const nlohmann::json& file, const StoredSettings& stored) {
-  StoredSettings chosen = stored_sections(file, stored);
+  StoredSettings chosen;
+  const auto add = [&](const std::string& key) {
+    const auto found = stored.find(key);
+    if (found != stored.end() && found->second.is_set()) chosen.insert(*found);
+  };
   for (const slack::SharedKey& shared : apply_sections()) {
-    std::erase_if(chosen, [&](const auto& entry) {
-      return shared.is_family() && shared.covers(entry.first) &&
-             slack::member(slack::child(file, shared.section),
-                           entry.first.substr(shared.key.size())) == nullptr;
-    });
+    const nlohmann::json* section = slack::member(file, shared.section);
+    if (section == nullptr) continue;
+    if (!shared.is_family()) add(std::string(shared.key));
+    if (!shared.is_family() || !section->is_object()) continue;
+    for (const auto& item : section->items()) add(std::string(shared.key) + item.key());
   }
   return chosen;
 }
@@ -302,7 +343,7 @@ StoredSettings stored_entries(const nlohmann::json& file, const StoredSettings& 
 // Unchanged entries count too, or a manager could test guesses of private values.
 crdt::Result<void> authorize_file(const nlohmann::json& file, const StoredSettings& stored,
                                   const slack::PeerView& peer, const std::string& user) {
-  const std::vector<slack::SharedKey> sections = apply_sections();
+  const std::vector<slack::SharedKey>& sections = apply_sections();
   if (user.empty() || !file.is_object() || file.empty())
     return crdt::Error("only an operator or a team's manager can change settings");
   for (const auto& section : file.items()) {
@@ -323,7 +364,8 @@ crdt::Result<void> authorize_file(const nlohmann::json& file, const StoredSettin
 
 std::string settings_version(const StoredSettings& stored) {
   nlohmann::json all = nlohmann::json::object();
-  for (const auto& [key, one] : stored) all[key] = nlohmann::json::array({one.value, one.siblings});
+  for (const auto& [key, one] : stored)
+    all[key] = nlohmann::json::array({one.value(), one.siblings});
   return slack::sha256_hex(slack::json_text(all)).substr(0, 32);
 }
 

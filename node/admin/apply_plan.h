@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +13,7 @@
 #include "slack/domain/changes/proposal.h"
 #include "slack/domain/oncall/team_news.h"
 #include "slack/runtime/hooks/stored_settings.h"
+#include "slack/runtime/work/steps.h"
 
 namespace node {
 
@@ -35,14 +38,50 @@ struct ApplyPlan {
   std::vector<std::string> overwrites;       // The warnings about edits in the console.
   std::vector<std::string> shared_with;      // Those about other teams that use an entry.
   std::vector<std::string> on_call_changes;  // Those about who is on call now.
+  std::vector<std::string> unpageable;       // Who can no longer be paged.
   std::vector<slack::oncall::TeamNews> news;
   std::string refusal;  // If not empty, why the cluster cannot use the values now.
   // Set if there is a peer and no refusal. It is valid as long as the PeerView and `stored`.
   std::shared_ptr<slack::changes::Proposal> proposal;
 };
 
-// Returns the changes, or an error that starts with the JSON path of an invalid value. With
-// `prune`, it deletes what `kept` would list.
+class ApplyPlanner {
+ public:
+  // With `prune`, it deletes what `kept` would list. `stored` and `peer` must outlive it.
+  ApplyPlanner(nlohmann::json given, const StoredSettings& stored, bool prune,
+               const slack::PeerView* peer);
+  ApplyPlanner(const ApplyPlanner&) = delete;
+  ApplyPlanner& operator=(const ApplyPlanner&) = delete;
+
+  // They can take several transactions, as long as `stored` keeps its values.
+  void add_steps(slack::work::Steps& steps);
+  // Whether there is no error and no refusal so far.
+  [[nodiscard]] bool is_usable() const { return !error && plan.refusal.empty(); }
+
+  ApplyPlan plan;
+  std::optional<crdt::Error> error;  // It starts with the JSON path of an invalid value.
+
+ private:
+  // Adds a step that reads the whole file, and that runs only while is_usable().
+  void add_stage(slack::work::Steps& steps, std::function<void(slack::work::Steps&)> stage);
+  [[nodiscard]] bool admits(const crdt::Result<void>& result);
+  void take_renames();
+  void plan_section(slack::work::Steps& steps, const slack::SharedKey& shared);
+  void plan_key(const std::string& key, const std::string& path, const nlohmann::json& given);
+  void plan_unlisted(const slack::SharedKey& family, const nlohmann::json& items);
+  void propose();
+  void review_section(slack::work::Steps& steps, const slack::SharedKey& shared);
+
+  nlohmann::json file_;
+  const StoredSettings& stored_;
+  bool prune_;
+  std::size_t stage_weight_ = 1;
+  slack::ApplyPreview before_;
+  slack::ApplyPreview after_;
+  std::vector<slack::changes::Rename> renames_;
+};
+
+// Runs all steps of an ApplyPlanner.
 [[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given,
                                                  const StoredSettings& stored, bool prune,
                                                  const slack::PeerView* peer = nullptr);

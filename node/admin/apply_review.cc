@@ -5,7 +5,6 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/changes/dependents.h"
 #include "slack/domain/changes/managers.h"
-#include "slack/domain/changes/unpageable.h"
 
 namespace node {
 namespace {
@@ -141,15 +140,13 @@ nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
   nlohmann::json effects = nlohmann::json::array();
   for (std::size_t i = 0; i < std::min(all.size(), kListedEffectsMax); ++i)
     effects.push_back(describe_effect(all[i]));
-  std::vector<std::string> unpageable;
-  if (!is_from_console(request)) unpageable = slack::changes::newly_unpageable(*plan.proposal);
   return {{"dry_run", request.query.at("dry_run") == "true"},
-          {"changes", changes},
+          {"changes", std::move(changes)},
           {"kept", plan.kept},
           {"warnings", plan.warnings},
           {"overwrites", plan.overwrites},
           {"on_call_changes", plan.on_call_changes},
-          {"unpageable", unpageable},
+          {"unpageable", plan.unpageable},
           {"shared_with", plan.shared_with},
           {"effects", effects},
           {"more_effects", all.size() - effects.size()}};

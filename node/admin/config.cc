@@ -8,13 +8,13 @@
 #include "node/admin/audit.h"
 #include "node/admin/people_changes.h"
 #include "node/admin/previews.h"
-#include "node/admin/settings_copy.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_file.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/features.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -72,16 +72,13 @@ std::string unknown_key_warning(const std::string& key) {
          slack::comma_list(shown);
 }
 
-// Returns true if the change has no risk. Otherwise it has replied, or has set the request aside.
+// Returns true if the change has no risk. Otherwise it has replied.
 bool is_without_risk(AdminContext& context, const AdminRequest& request,
-                     const StoredSettings& stored, ApplyPlan plan) {
-  const auto scan =
-      scan_for_preview(context, request, *plan.proposal, context.settings.generation());
-  if (!scan) refuse(context, request, 503, scan.error().message);
-  if (!scan || *scan == nullptr) return false;
-  const auto refusal = review_effects(request, stored, **scan, plan);
+                     const StoredSettings& stored, ApplyPlan plan,
+                     const slack::changes::ImpactScan& scan) {
+  const auto refusal = review_effects(request, stored, scan, plan);
   const auto risks =
-      refusal ? std::vector{refusal->why} : risks_of(describe_plan(request, plan, **scan));
+      refusal ? std::vector{refusal->why} : risks_of(describe_plan(request, plan, scan));
   if (!risks.empty()) ask_to_confirm(context, request, risks);
   return risks.empty();
 }
@@ -100,13 +97,16 @@ std::optional<std::vector<std::string>> review_config_change(
       !slack::app_hooks().reads(key))
     return Warnings{unknown_key_warning(key)};
   if (file.is_null() || (!value && !asks)) return Warnings();
-  const auto stored = context.settings.current();
+  const auto stored = slack::stored_settings(context.documents);
   if (!stored) return Warnings();  // A corrupt key must not block the repair of others.
-  const slack::PeerView peer = view_of_peer(context);
-  const auto plan = plan_apply(file, **stored, false, &peer);
-  if (!plan && value) return Warnings{plan.error().message};
-  std::string refusal = plan ? plan->refusal : plan.error().message;
-  if (value && refusal.empty() && std::ranges::contains(plan->changes, "", &PlannedChange::path))
+  const auto preview = preview_change(context, request, file, {.has_effects = asks});
+  if (!preview) refuse(context, request, 503, preview.error().message);
+  if (!preview || *preview == nullptr) return std::nullopt;
+  const ApplyPlan& plan = (*preview)->planner.plan;
+  const std::optional<crdt::Error>& error = (*preview)->planner.error;
+  if (error && value) return Warnings{error->message};
+  std::string refusal = error ? error->message : plan.refusal;
+  if (value && refusal.empty() && std::ranges::contains(plan.changes, "", &PlannedChange::path))
     refusal = "another entry has had this name; use `muster apply` to add this one";
   if (!refusal.empty()) {
     // Unlike `muster apply`, this can delete an entry that is in use.
@@ -114,8 +114,9 @@ std::optional<std::vector<std::string>> review_config_change(
           : ask_to_confirm(context, request, {refusal});
     return std::nullopt;
   }
-  if (asks && !is_without_risk(context, request, **stored, *plan)) return std::nullopt;
-  return value ? plan->warnings : Warnings();
+  if (asks && !is_without_risk(context, request, **stored, plan, (*preview)->scan.value()))
+    return std::nullopt;
+  return value ? plan.warnings : Warnings();
 }
 
 // Sets the key to `value`, or deletes it if there is none.

@@ -11,6 +11,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/domain/changes/key_table.h"
 #include "slack/features.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_value.h"
 
@@ -30,12 +31,6 @@ bool is_config_prefix(std::string_view text) {
 crdt::Error config_name_error(const char* start) {
   return crdt::Error(start + std::to_string(kConfigKeyBytesMax) +
                      " letters, digits, dots, dashes, underscores and slashes");
-}
-
-nlohmann::json describe_config_value(const std::string& json, const crdt::Leaf& leaf) {
-  // A faulty peer can store anything. Invalid JSON is shown as null.
-  return {{"value", slack::parse_exact_json(json).value_or(nlohmann::json())},
-          {"set_by", leaf.origin.author}};
 }
 
 }  // namespace
@@ -70,21 +65,15 @@ std::string config_version(const crdt::Document& document) {
 }
 
 nlohmann::json describe_config(std::string_view key, const crdt::Document& document) {
-  const auto values = kConfigRegister.values(document);
-  const std::optional<std::string> value = slack::read_entry(document);
   nlohmann::json out{{"key", key}, {"version", config_version(document)}};
-  if (!value) {
+  if (!slack::read_entry(document)) {
     out["deleted"] = true;
     return out;
   }
-  out.update(describe_config_value(*value, *values.front()));
-  for (const crdt::Leaf* other : values) {
-    if (const std::string json = slack::whole_value(document, *other); json == *value) {
-      out["set_by"] = other->origin.author;
-    } else {
-      out["conflict"].push_back(describe_config_value(json, *other));
-    }
-  }
+  const slack::StoredSetting setting = slack::read_setting(document);
+  out["value"] = slack::parse_exact_json(setting.text).value_or(nlohmann::json());
+  out["set_by"] = setting.set_by;
+  if (!setting.siblings.is_null()) out["conflict"] = setting.siblings;
   return out;
 }
 

@@ -1,36 +1,34 @@
 #include "node/admin/people_changes.h"
 
 #include <algorithm>
-
 #include <utility>
+
 #include "node/admin/apply.h"
 #include "node/admin/config_key.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/changes/late_changes.h"
 #include "slack/domain/oncall/lifetimes.h"
 #include "slack/domain/oncall/past.h"
+#include "slack/runtime/derived/settings_copy.h"
 
 namespace node {
 namespace {
 
 struct PlannedPeople {
   std::vector<std::string> changed;
-  slack::ApplyPreview after;  // It has all entries, unless none has changed.
+  slack::ApplyPreview after;
 };
 
 PlannedPeople plan_people(const slack::PeerView& peer, const std::vector<PlannedChange>& changes) {
   using slack::oncall::kPeopleKeys;
   static const nlohmann::json kNoFile;
-  PlannedPeople plan{{}, {kNoFile, {}, &peer}};
+  PlannedPeople plan{
+      {}, {kNoFile, {}, &peer, &slack::derived<slack::SettingsCopy>(*peer.documents).settings}};
   for (const PlannedChange& change : changes) {
     if (!change.key.starts_with(kPeopleKeys)) continue;
     plan.changed.push_back(change.key.substr(kPeopleKeys.size()));
     plan.after.values[change.key] = slack::json_text(change.after);
   }
-  if (plan.changed.empty()) return plan;
-  slack::users::SharedReader stored(peer);
-  for (const std::string& name : stored.names(kPeopleKeys))
-    plan.after.values.try_emplace(std::string(kPeopleKeys) + name, stored.value(kPeopleKeys, name));
   return plan;
 }
 

@@ -1,60 +1,81 @@
 #include "node/admin/previews.h"
 
-#include "slack/domain/changes/impact.h"
+#include <tuple>
+#include <utility>
+
+#include "node/admin/apply.h"
+#include "node/admin/apply_review.h"
+#include "slack/domain/changes/unpageable.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_work.h"
 
 namespace node {
+namespace {
 
-struct ScannedPreview {
-  PreviewScan scan;
-  std::uint64_t version = 0;
-  bool is_by_operator = false;
-  std::string last_key{};
+// The last one runs without a pause, or a stream of small changes could put it off for ever.
+constexpr int kPreviewAttemptsMax = 4;
 
-  // Returns whether the scan is complete.
-  bool advance(crdt::Repository& repository, slack::Budget& budget) {
-    const slack::ReadDocument read = [&](const std::string& key) {
-      return repository.copy_of(key);
-    };
-    const std::size_t count = budget.left() / slack::Budget::kDocument + 1;
-    for (const auto prefix :
-         {slack::documents::kGroupedAlert.prefix, slack::documents::kKeyedAlert.prefix}) {
-      for (const std::string& key : repository.document_keys(prefix, last_key, count)) {
-        scan->add(key, read);
-        last_key = key;
-        if (!budget.spend(slack::Budget::kDocument)) return false;
-      }
-    }
-    scan->finish();
-    return true;
+std::uint64_t previewed_generation(AdminContext& context) {
+  return slack::derived<slack::SettingsCopy>(context.documents).generation +
+         slack::generation_of<slack::documents::kSchedule.prefix>(context.documents);
+}
+
+}  // namespace
+
+Preview::Preview(AdminContext& context, const AdminRequest& request, nlohmann::json file,
+                 PreviewOptions options)
+    : peer(view_of_peer(context)),
+      generation(previewed_generation(context)),
+      attempt(context.preview ? context.preview->attempt + 1 : 1),
+      is_by_operator(request.caller.role == slack::Role::kOperator),
+      planner(std::move(file), slack::derived<slack::SettingsCopy>(context.documents).settings,
+              options.prune, &peer) {
+  planner.add_steps(steps);
+  if (!options.has_effects) return;
+  steps.nest([this, lists_unpageable = !is_from_console(request)](slack::work::Steps& inner) {
+    if (!planner.is_usable()) return;
+    ApplyPlan& plan = planner.plan;
+    scan.emplace(*plan.proposal, is_by_operator).add_steps(inner);
+    if (lists_unpageable) add_newly_unpageable(inner, *plan.proposal, plan.unpageable);
+  });
+}
+
+bool Preview::advance(slack::Budget& budget, std::size_t cost) {
+  while (const std::size_t weight = steps.run_next()) {
+    if (!budget.spend(weight * cost)) return false;
   }
-};
+  return true;
+}
 
-crdt::Result<PreviewScan> scan_for_preview(AdminContext& context, const AdminRequest& request,
-                                           slack::changes::Proposal& proposal,
-                                           std::uint64_t version) {
+bool Preview::is_current(AdminContext& context) const {
+  return generation == previewed_generation(context);
+}
+
+crdt::Result<std::shared_ptr<Preview>> preview_change(AdminContext& context,
+                                                      const AdminRequest& request,
+                                                      nlohmann::json file, PreviewOptions options) {
   static constexpr slack::LongKind kOfOperators{
       "this peer is previewing other changes; try again in a moment",
       slack::LongKind::Order::kOneByOne, 8};
   static constexpr slack::LongKind kOfManagers = kOfOperators;
   const bool is_operator = request.caller.role == slack::Role::kOperator;
-  const ScannedPreview* done = context.preview;
-  if (done != nullptr && done->version == version && done->is_by_operator == is_operator)
-    return done->scan;
-  ScannedPreview preview{std::make_shared<slack::changes::ImpactScan>(proposal, is_operator),
-                         version, is_operator};
-  slack::Budget first;
-  if (!preview.scan->is_needed() || preview.advance(context.repository, first)) return preview.scan;
-  auto rest = [preview, http = request.http](AdminContext& later, slack::Budget& budget) mutable {
-    if (!preview.advance(later.repository, budget)) return false;
+  if (context.preview && context.preview->is_current(context) &&
+      context.preview->is_by_operator == is_operator)
+    return context.preview;
+  const auto preview = std::make_shared<Preview>(context, request, std::move(file), options);
+  if (preview->attempt == kPreviewAttemptsMax) preview->steps.run_all();
+  // Most of the first steps are short, and an edit of one entry should not have to queue.
+  if (slack::Budget first; preview->advance(first, slack::Budget::kItem / 2)) return preview;
+  auto rest = [preview, http = request.http](AdminContext& later, slack::Budget& budget) {
+    if (preview->is_current(later) && !preview->advance(budget, slack::Budget::kItem)) return false;
     budget.spend(slack::Budget::kTurn);
-    later.preview = &preview;
+    later.preview = preview;
     std::ignore = serve_admin(later, http);
     return true;
   };
   if (context.queue_long(is_operator ? kOfOperators : kOfManagers, std::move(rest)))
-    return PreviewScan();
+    return std::shared_ptr<Preview>();
   return crdt::Error(std::string(kOfOperators.refusal));
 }
 

@@ -3,10 +3,11 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
 #include "node/admin/config_key.h"
-#include "node/admin/settings_copy.h"
 #include "node/backup/file.h"
 #include "node/disk/store_marker.h"
 #include "node/engine/memory_store.h"
+#include "node/state/stored_documents.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 
 namespace node {
@@ -25,8 +26,8 @@ crdt::Result<SettingsInBackup> read_settings_in_backup(const NamedFile& file) {
   crdt::Repository repository;
   repository.use(txn);
   if (const auto opened = repository.open(); !opened) return opened.error();
-  SettingsCopy copy(repository);
-  const auto settings = copy.current();
+  StoredDocuments documents(repository);
+  const auto settings = slack::stored_settings(documents);
   if (!settings) return crdt::Error(file.name + ": " + settings.error().message);
   return SettingsInBackup{summary->header.made_at, **settings};
 }

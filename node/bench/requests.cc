@@ -1,12 +1,14 @@
 #include "node/bench/requests.h"
 
 #include <unistd.h>
+#include <thread>
 
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "node/bench/load/disk.h"
 #include "node/bench/load/load.h"
@@ -27,6 +29,8 @@ constexpr std::uint64_t kWarmUpRequests = 60'000;  // One second at the highest 
 constexpr double kSpareRequestFactor = 1.5;        // The rate can still rise after the warm-up.
 constexpr std::chrono::milliseconds kBaselineDuration{1500};
 constexpr std::chrono::seconds kSettle{30};
+constexpr std::chrono::seconds kQuietFor{4};
+constexpr int kIdleServerPercent = 2;  // Of a core.
 
 struct Measured {
   LoadResult load;
@@ -35,7 +39,19 @@ struct Measured {
   double other_percent = 0;
 };
 
-// Runs the generator once, and reads the CPU clocks immediately before and after.
+// Returns the servers' CPU time once they have been nearly idle for `span`, or after kSettle.
+crdt::Result<std::chrono::nanoseconds> cpu_time_when_quiet(const std::vector<pid_t>& servers,
+                                                           microseconds span) {
+  auto time = cpu_time_of(servers);
+  for (microseconds waited{0}; time && !servers.empty() && waited < kSettle; waited += span) {
+    std::this_thread::sleep_for(span);
+    const auto before = std::exchange(time, cpu_time_of(servers));
+    if (time && *time - *before < span * kIdleServerPercent / 100) break;
+  }
+  return time;
+}
+
+// Runs the generator once. The servers' CPU time includes the work that they defer.
 crdt::Result<Measured> measure(LoadGenerator& generator, const SignedRequests& requests,
                                const LoadGenerator::Plan& plan, const std::vector<pid_t>& servers) {
   const auto server_began = cpu_time_of(servers);
@@ -49,7 +65,9 @@ crdt::Result<Measured> measure(LoadGenerator& generator, const SignedRequests& r
   const auto own_ended = cpu_time_of(::getpid());
   const auto busy_ended = busy_time();
   const auto server = *server_ended - *server_began;
-  if (!servers.empty()) measured.server_cpu = server;
+  const auto quiet = cpu_time_when_quiet(servers, std::min<microseconds>(plan.duration, kQuietFor));
+  if (!quiet) return crdt::Error("a server exited under load");
+  if (!servers.empty()) measured.server_cpu = *quiet - *server_began;
   if (!own_began || !own_ended || !busy_began || !busy_ended || measured.load.seconds <= 0) {
     return crdt::Error("cannot read this machine's CPU statistics");
   }

@@ -4,8 +4,8 @@
 // a new folder, unless --target names a running server. A run fills the channels, warms up and then
 // measures. Each phase signs its requests before its clock starts.
 //
-// CPU time is the user and system time of the server processes, divided by the number of responses
-// with status 200. No process or folder is left behind, even after an error.
+// CPU time is the user and system time of the server processes until they are quiet, divided by the
+// number of responses with status 200. No process or folder is left behind, even after an error.
 #pragma once
 
 #include <cstdint>

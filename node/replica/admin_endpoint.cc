@@ -72,7 +72,7 @@ AdminContext AdminEndpoint::make_context() {
       streams_,
       removal_,
       std::bind_front(&AdminEndpoint::queue_long, this),
-      settings_,
+      core_.documents,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); },

@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "node/admin/removal.h"
-#include "node/admin/settings_copy.h"
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
@@ -48,7 +47,6 @@ class AdminEndpoint {
   crdt::VersionVector grants_published_;
   bool has_checked_sessions_ = false;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
-  SettingsCopy settings_{core_.repository};
   PendingRemoval removal_{core_.repository, core_.effects};
 };
 

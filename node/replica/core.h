@@ -15,8 +15,8 @@
 #include "node/replica/long_requests.h"
 #include "node/state/keyring.h"
 #include "node/state/status.h"
+#include "node/state/stored_documents.h"
 #include "node/state/vitals.h"
-#include "slack/runtime/feature/decoded_values.h"
 #include "slack/runtime/feature/peer_facts.h"
 
 namespace node {
@@ -74,8 +74,8 @@ struct ReplicaCore {
   gossip::Keyring keyring{config.gossip};
   slack::Vault vault{""};  // Follows `keyring`.
   crdt::Repository repository;
-  slack::DecodedValues decoded_values;  // From `repository`.
-  std::optional<gossip::Peer> peer;     // Absent while read-only.
+  StoredDocuments documents{repository};
+  std::optional<gossip::Peer> peer;  // Absent while read-only.
   slack::RefusedSenders refused_senders;
   LongRequests long_requests;
   IsolationWatch isolation_watch;

@@ -5,7 +5,6 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
-#include "crdt/document/version_hash.h"
 #include "node/audit/writer.h"
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
@@ -105,21 +104,6 @@ crdt::WallTime FeatureHost::slack_time() const {
 
 crdt::Result<crdt::DocumentHandle> FeatureHost::document(const std::string& key) {
   return core_.repository.document(key);
-}
-
-crdt::Result<crdt::Document> FeatureHost::copy_of(const std::string& key) {
-  return core_.repository.copy_of(key);
-}
-
-std::vector<std::string> FeatureHost::document_keys(std::string_view prefix, std::string_view after,
-                                                    std::size_t count) {
-  return core_.repository.document_keys(prefix, after, count);
-}
-
-crdt::Result<std::uint64_t> FeatureHost::version(const std::string& key) {
-  const auto version = core_.repository.version(key);
-  if (!version) return version.error();
-  return crdt::version_hash(*version);
 }
 
 crdt::Result<std::optional<crdt::Bytes>> FeatureHost::record(crdt::BytesView key) {

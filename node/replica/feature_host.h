@@ -59,11 +59,17 @@ class FeatureHost final : private slack::FeatureContext {
     return core_.config.utc_offset ? core_.config.utc_offset(zone, time) : std::nullopt;
   }
   crdt::Result<crdt::DocumentHandle> document(const std::string& key) override;
-  crdt::Result<crdt::Document> copy_of(const std::string& key) override;
+  crdt::Result<crdt::Document> copy_of(const std::string& key) override {
+    return core_.documents.copy_of(key);
+  }
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
-                                         std::size_t count) override;
-  crdt::Result<std::uint64_t> version(const std::string& key) override;
-  slack::DecodedValues& decoded_values() override { return core_.decoded_values; }
+                                         std::size_t count) override {
+    return core_.documents.document_keys(prefix, after, count);
+  }
+  crdt::Result<std::uint64_t> version(const std::string& key) override {
+    return core_.documents.version(key);
+  }
+  slack::DecodedValues& decoded_values() override { return core_.documents.decoded_values(); }
   crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
   crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView first,
                                   const slack::RecordVisitor& visit) override {

@@ -1,6 +1,7 @@
 #include "node/replica/log_follower.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace node {
@@ -32,13 +33,16 @@ bool LogFollower::behind() const {
 void LogFollower::deliver(crdt::Instant now) {
   if (!behind() || now < paused_until_) return;
   // Collected first, because a worker may write to the store, which would disturb the scan.
-  std::vector<std::pair<std::uint64_t, std::string>> changes;
+  std::vector<std::tuple<std::uint64_t, std::string, crdt::Touch>> changes;
   std::size_t rows = 0;
   const auto read = repository_.scan_log(delivered_, [&](std::uint64_t seq, const auto& row) {
-    for (const auto* keys : {&row.documents, &row.records}) {
-      for (const std::string& key : *keys) {
-        if (workers_.is_following(key)) changes.emplace_back(seq, key);
-      }
+    for (std::size_t i = 0; i < row.documents.size(); ++i) {
+      if (!workers_.is_following(row.documents[i])) continue;
+      changes.emplace_back(seq, row.documents[i],
+                           row.touches.empty() ? crdt::Touch() : row.touches[i]);
+    }
+    for (const std::string& key : row.records) {
+      if (workers_.is_following(key)) changes.emplace_back(seq, key, crdt::Touch());
     }
     delivered_ = seq;
     rows += std::max<std::size_t>(row.documents.size() / kDocumentsPerRow, 1);
@@ -47,8 +51,8 @@ void LogFollower::deliver(crdt::Instant now) {
   if (!read) paused_until_ = now + kRedeliverAfter;
   // The last rows may have been deleted as obsolete.
   if (read && rows < kRowsPerDelivery) delivered_ = repository_.head();
-  for (const auto& [seq, key] : changes) {
-    if (workers_.changed({key, seq})) continue;
+  for (const auto& [seq, key, touch] : changes) {
+    if (workers_.changed({key, seq, touch})) continue;
     delivered_ = seq - 1;
     paused_until_ = now + kRedeliverAfter;
     return;

@@ -55,6 +55,7 @@ crdt::Result<crdt::Edit> Context::edit(const std::string& key, const RequestOrig
 bool Context::commit(const crdt::Change& change) {
   for (const auto& [key, delta] : change.deltas) {
     if (key == borrowed.first || documents[key].apply(delta) == crdt::Applied::kGap) return false;
+    decoded_->changed(key);
   }
   for (const crdt::Record& added : change.records) records.emplace(added.key, added.value);
   return true;

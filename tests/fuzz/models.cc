@@ -11,7 +11,8 @@ FUZZ_TARGET(models) {
     CHECK(plan || plan.error().message.starts_with('$'));
     node::StoredSettings stored;
     if (plan) {
-      for (const node::PlannedChange& change : plan->changes) stored[change.key] = {change.after};
+      for (const node::PlannedChange& change : plan->changes)
+        stored[change.key] = {slack::json_text(change.after)};
       CHECK(node::plan_apply(*file, stored, true).value().changes.empty());
     }
   }

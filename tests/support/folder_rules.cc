@@ -23,7 +23,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/peer",
 
     "slack/base/text", "slack/base/json", "slack/base/ids", "slack/base/markup",
-    "slack/runtime/hooks", "slack/runtime/feature", "slack/runtime/work",
+    "slack/runtime/hooks", "slack/runtime/feature", "slack/runtime/derived", "slack/runtime/work",
     "slack/domain/people", "slack/domain/oncall/entries", "slack/domain/oncall/contacts",
     "slack/domain/oncall",
     "slack/domain/incident/vocabulary", "slack/domain/incident/english",

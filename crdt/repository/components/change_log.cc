@@ -12,7 +12,7 @@
 namespace crdt {
 namespace {
 
-constexpr std::size_t kTailRowsMax = 256;  // About one second of a busy cluster.
+constexpr std::size_t kTailRowsMax = 1024;  // More than one batch of requests appends.
 // A command's row names two or three items. A much longer row is as cheap to read as to keep.
 constexpr std::size_t kTailNamesMax = 16;
 

@@ -3,7 +3,6 @@
 #include <iterator>
 
 #include "crdt/base/check.h"
-#include "crdt/base/hash64.h"
 #include "crdt/repository/document_rows.h"
 
 namespace crdt {
@@ -34,10 +33,6 @@ std::vector<IdempotencyMarker> DocumentCache::Slot::read_markers() {
   return *std::move(markers);
 }
 
-DocumentCache::IndexKey DocumentCache::index_key(std::string_view key) {
-  return {hash64(key), key};
-}
-
 // One request looks its document up several times.
 bool DocumentCache::is_newest(const std::string& key) const {
   return !recent_.slots.empty() && recent_.slots.back().key == key;
@@ -45,15 +40,15 @@ bool DocumentCache::is_newest(const std::string& key) const {
 
 CachedDocument* DocumentCache::peek(const std::string& key) {
   if (is_newest(key)) return &recent_.slots.back().entry;
-  const auto found = index_.find(index_key(key));
-  return found == index_.end() ? nullptr : &found->second->entry;
+  const Position* found = index_.find(key);
+  return found == nullptr ? nullptr : &(*found)->entry;
 }
 
 CachedDocument* DocumentCache::use(const std::string& key) {
   if (is_newest(key)) return &recent_.slots.back().entry;
-  const auto found = index_.find(index_key(key));
-  if (found == index_.end()) return nullptr;
-  const Position slot = found->second;
+  const Position* found = index_.find(key);
+  if (found == nullptr) return nullptr;
+  const auto slot = *found;
   if (!recent_.slots.empty()) measure(recent_.slots.back());
   move_to_end(slot, recent_);
   trim();
@@ -63,7 +58,7 @@ CachedDocument* DocumentCache::use(const std::string& key) {
 CachedDocument& DocumentCache::insert(const std::string& key, CachedDocument entry) {
   if (!recent_.slots.empty()) measure(recent_.slots.back());
   Slot& slot = recent_.slots.emplace_back(*this, key, std::move(entry));
-  CHECK(index_.emplace(index_key(slot.key), std::prev(recent_.slots.end())).second);
+  CHECK(index_.insert(slot.key, std::prev(recent_.slots.end())));
   slot.entry.handle.reset(&slot.entry.document, [](const Document*) {});
   slot.segment = &recent_;
   measure(slot);
@@ -71,7 +66,11 @@ CachedDocument& DocumentCache::insert(const std::string& key, CachedDocument ent
   return slot.entry;
 }
 
-void DocumentCache::erase(const std::string& key) { remove(index_.at(index_key(key))); }
+void DocumentCache::erase(const std::string& key) {
+  const Position* found = index_.find(key);
+  CHECK(found != nullptr);
+  remove(*found);
+}
 
 void DocumentCache::measure(Slot& slot) {
   const std::size_t bytes = sizeof slot + kSlotOverheadBytes + slot.key.size() +
@@ -90,7 +89,7 @@ void DocumentCache::move_to_end(Position slot, Segment& to) {
 void DocumentCache::remove(Position slot) {
   Segment& segment = *slot->segment;
   segment.bytes -= slot->bytes;
-  index_.erase(index_key(slot->key));
+  index_.erase(slot->key);
   segment.slots.erase(slot);
 }
 

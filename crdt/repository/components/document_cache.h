@@ -13,12 +13,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <list>
-#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "crdt/base/lookup_table.h"
 #include "crdt/document/document.h"
 #include "crdt/document/document_handle.h"
 #include "crdt/document/row_source.h"
@@ -33,6 +34,8 @@ struct CachedDocument {
   std::uint64_t seq = 0;    // The log row that last changed the document.
   VersionVector previous;   // The version after this epoch's last write; empty if unknown.
   DocumentHandle handle{};  // Set by the cache. It does not own the document.
+  // The replicas whose latest change no other change has seen. Absent if any of them may be one.
+  std::optional<std::vector<ReplicaId>> heads{};
 };
 
 class DocumentCache {
@@ -82,10 +85,6 @@ class DocumentCache {
     std::size_t bytes = 0;
   };
 
-  // Keys share long prefixes, so the index compares their hashes first.
-  using IndexKey = std::pair<std::uint64_t, std::string_view>;
-
-  [[nodiscard]] static IndexKey index_key(std::string_view key);
   [[nodiscard]] bool is_newest(const std::string& key) const;
   static void measure(Slot& slot);
   static void move_to_end(Position slot, Segment& to);
@@ -97,7 +96,7 @@ class DocumentCache {
   Transaction* txn_ = nullptr;
   Segment recent_;
   Segment unloaded_;
-  std::map<IndexKey, Position> index_;
+  LookupTable<std::string_view, Position> index_;  // The views are of the slots.
   std::uint64_t candidates_ = 0;  // Documents that found the unloaded segment full.
 };
 

@@ -133,19 +133,21 @@ std::size_t DocumentStore::list(Transaction& txn, Bytes& from, BytesView until,
   return count;
 }
 
-bool DocumentStore::apply(Transaction& txn, const std::string& key, CachedDocument& entry,
-                          const Delta& delta, ReplicaId self, std::uint64_t seq) {
+std::optional<Touched> DocumentStore::apply(Transaction& txn, const std::string& key,
+                                            CachedDocument& entry, const Delta& delta,
+                                            ReplicaId self, std::uint64_t seq) {
   Document& document = entry.document;
   const bool own = delta.advance.of(self) > document.version().of(self);
   const auto before = document.empty() ? std::nullopt : std::optional(document_hash(key, document));
   Touched touched;
-  if (document.apply(delta, &touched) != Applied::kApplied) return false;
+  if (document.apply(delta, &touched) != Applied::kApplied) return std::nullopt;
   if (!before) forget_misses(key);
   entry.seq = seq;
   if (own) entry.previous = document.version();
   digest_.update(keyspace::document_begin(key), before, document_hash(key, document));
   write_document(txn, key, document, seq, touched);
-  return true;
+  on_change(key);
+  return touched;
 }
 
 void DocumentStore::replace(Transaction& txn, const std::string& key, CachedDocument& entry,
@@ -160,6 +162,7 @@ void DocumentStore::rewrite(Transaction& txn, const std::string& key, const Docu
                             std::uint64_t seq) {
   forget_misses(key);
   replace_document(txn, key, document, seq);
+  on_change(key);
 }
 
 bool DocumentStore::was_emptied_at(Transaction& txn, const std::string& key,
@@ -197,6 +200,7 @@ bool DocumentStore::import_rows(Transaction& txn, const std::string& key,
     return false;
   }
   forget_misses(key);
+  on_change(key);
   digest_.update(keyspace::document_begin(key), std::nullopt,
                  document_hash(key, stored.version(), stored.leaf_sum()));
   return true;

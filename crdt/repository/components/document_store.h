@@ -68,9 +68,9 @@ class DocumentStore {
                    const VersionVisitor& visit) const;
 
   // In these two, `entry` is the result of load(key).
-  // Returns false if the delta changed nothing. `self` is the current epoch.
-  bool apply(Transaction& txn, const std::string& key, CachedDocument& entry, const Delta& delta,
-             ReplicaId self, std::uint64_t seq);
+  // Returns nothing if the delta changed nothing. `self` is the current epoch.
+  std::optional<Touched> apply(Transaction& txn, const std::string& key, CachedDocument& entry,
+                               const Delta& delta, ReplicaId self, std::uint64_t seq);
   void replace(Transaction& txn, const std::string& key, CachedDocument& entry, Document document,
                std::uint64_t seq);
 
@@ -93,6 +93,9 @@ class DocumentStore {
 
   // Returns nullptr unless the document is cached and fully loaded.
   const CachedDocument* fully_cached(const std::string& key);
+
+  // See Repository::on_document_change().
+  std::function<void(const std::string& key)> on_change = [](const std::string&) {};
 
  private:
   Result<LoadedDocument> read(Transaction& txn, const std::string& key);

@@ -77,11 +77,13 @@ crdt::Result<nlohmann::json> sections_in_backup(const NamedFile& backup) {
   std::cerr << "These are the settings as of " << shown_instant(read->made_at) << ".\n";
   nlohmann::json file{{"version", 1}};
   for (const auto& [key, setting] : read->settings) {
+    if (!slack::app_hooks().reads(key)) continue;
     const slack::SharedKey& shared = *slack::app_hooks().find(key);
-    const bool is_unset = shared.is_family() ? setting.value.is_null() : setting.value.empty();
+    const nlohmann::json value = setting.value();
+    const bool is_unset = shared.is_family() ? value.is_null() : value.empty();
     if (shared.section.empty() || is_unset) continue;
     nlohmann::json& section = file[std::string(shared.section)];
-    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = setting.value;
+    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
     if (!setting.siblings.empty()) warn_of_rival_value(key);
   }
   return {boost::system::in_place_value, std::move(file)};

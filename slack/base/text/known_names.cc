@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
 #include "slack/base/text/utf8.h"
@@ -16,16 +18,17 @@ constexpr std::size_t kNameCandidatesMax = 5;
 // Returns nothing if the name does not fit at all.
 std::optional<NameMatch> fit_of_name(const std::string& folded, const std::string& words,
                                      const KnownName& name) {
-  if (casefold(name.shown) == folded) return NameMatch::kExact;
+  if (name.shown_folded == folded) return NameMatch::kExact;
   if (words.empty()) return std::nullopt;
-  const std::string shown = name_words(name.shown);
-  if (shown == words) return NameMatch::kWhole;
-  const std::string key = name_words(name.key);
-  const auto begins = [&](const std::string& start) {
-    return (shown + ' ').starts_with(start) || (key + ' ').starts_with(start);
+  if (name.shown_words == words) return NameMatch::kWhole;
+  const auto has_first_word = [&](std::string_view all) {
+    return all.substr(0, all.find(' ')) == words;
   };
-  if (!words.contains(' ') && begins(words + ' ')) return NameMatch::kFirstWord;
-  if (words.size() >= kNameBeginningBytesMin && begins(words)) return NameMatch::kBeginning;
+  if (has_first_word(name.shown_words) || has_first_word(name.key_words))
+    return NameMatch::kFirstWord;
+  if (words.size() >= kNameBeginningBytesMin &&
+      (name.shown_words.starts_with(words) || name.key_words.starts_with(words)))
+    return NameMatch::kBeginning;
   return std::nullopt;
 }
 
@@ -47,6 +50,13 @@ std::string name_words(std::string_view name) {
   return words;
 }
 
+KnownName::KnownName(std::string its_key, std::string its_shown)
+    : key(std::move(its_key)),
+      shown(std::move(its_shown)),
+      key_words(name_words(key)),
+      shown_words(name_words(shown)),
+      shown_folded(casefold(shown)) {}
+
 KnownNames names_meant_by(std::string_view typed, std::span<const KnownName> known,
                           NameMatch match) {
   const std::string folded = casefold(trim_typed(typed));
@@ -54,7 +64,7 @@ KnownNames names_meant_by(std::string_view typed, std::span<const KnownName> kno
   KnownNames best;
   if (folded.empty()) return best;
   for (const KnownName& name : known) {
-    if (casefold(name.key) == folded) return {name};
+    if (equal_ignoring_case(name.key, folded)) return {name};
     const std::optional<NameMatch> fit = fit_of_name(folded, words, name);
     if (!fit || *fit > match) continue;
     if (*fit < match) best.clear();

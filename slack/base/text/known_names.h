@@ -10,11 +10,19 @@
 
 namespace slack {
 
+// Returns the words in lower case, with one space between them. Accepts any bytes.
+[[nodiscard]] std::string name_words(std::string_view name);
+
 struct KnownName {
+  KnownName(std::string its_key, std::string its_shown);
+
   std::string key;    // "priya-nair" or "checkout".
   std::string shown;  // "Priya Nair" or "Checkout API".
+  // These follow from those.
+  std::string key_words;
+  std::string shown_words;
+  std::string shown_folded;
 };
-
 using KnownNames = std::vector<KnownName>;
 
 // How little of a name is enough. Each level includes those before it.
@@ -24,9 +32,6 @@ enum class NameMatch {
   kFirstWord,  // "priya"
   kBeginning,  // "pri" or "priya n". At least three bytes.
 };
-
-// Returns the words in lower case, with one space between them. Accepts any bytes.
-[[nodiscard]] std::string name_words(std::string_view name);
 
 // Returns those that fit at the lowest level at which any does. A key precedes a shown name.
 [[nodiscard]] KnownNames names_meant_by(std::string_view typed, std::span<const KnownName> known,

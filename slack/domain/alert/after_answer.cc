@@ -119,7 +119,7 @@ std::string still_ringing_line(FeatureContext& context, const PageDirectory& dir
     if (listed_ids.insert(id).second) names.push_back(std::move(name));
   };
   bool has_unnamed = false;
-  for (const Home& home : directory.homes()) {
+  for (const Home& home : directory.homes(person)) {
     const auto facts = own_facts_of(context, home);
     if (!facts || facts->is_merged) continue;
     for (const Page& page : facts->pages) {

@@ -72,13 +72,7 @@ enum class OtherAlerts { kNone, kPossible, kExpected };
 class RouteReview {
  public:
   RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup, Findings& findings)
-      : config_(config),
-        setup_(setup),
-        settings_(config.settings),
-        probe_(config),
-        findings_(findings) {
-    probe_.safeguards.fallback = "any";
-  }
+      : config_(config), setup_(setup), settings_(config.settings), findings_(findings) {}
 
   void review_targets(work::Steps& steps) {
     oncall::visit_references(steps, setup_.reader(), [this](const oncall::Reference& one) {
@@ -142,13 +136,13 @@ class RouteReview {
   OtherAlerts review_senders() {
     const std::set<std::string> tokens = unbound_tokens();
     const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
-    probe_.rules = config_.rules;
+    if (!heartbeats.empty()) probe().rules = config_.rules;
     for (const std::string& name : heartbeats) {
       const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
       const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
       if (!value) continue;
       const Labels labels = labels_of_heartbeat(name, *value);
-      if (service.empty() && is_unrouted(probe_.route(labels)))
+      if (service.empty() && is_unrouted(probe().route(labels)))
         unrouted_heartbeats_.push_back(escape_control(name));
       if (is_silent_for_lack_of_labels(config_, labels, service))
         silent_heartbeats_.push_back(escape_control(name));
@@ -250,6 +244,7 @@ class RouteReview {
   [[nodiscard]] std::set<std::string> quiet_policies() const {
     std::set<std::string> policies;
     for (const auto& [name, service] : config_.services) {
+      if (!setup_.reader().is_concerned(oncall::kServiceKeys, name)) continue;
       for (const Severity& severity : settings_.severities) {
         if (!config_.is_urgent(service, &severity)) policies.merge(service.policies());
       }
@@ -333,8 +328,15 @@ class RouteReview {
     if (!rule.service_label.empty() && !config_.services.empty())
       labels.emplace(rule.service_label, config_.services.begin()->first);
     rule.match = {};
-    probe_.rules.rules = {std::move(rule)};
-    return probe_.route(labels);
+    probe().rules.rules = {std::move(rule)};
+    return probe().route(labels);
+  }
+
+  // Returns a copy whose rules each use sets. It has a fallback, so that it shows a missing route
+  // even in a cluster that pages for no alert yet.
+  [[nodiscard]] AlertConfig& probe() const {
+    if (!probe_) probe_.emplace(config_).safeguards.fallback = "any";
+    return probe_.value();
   }
 
   [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
@@ -367,9 +369,7 @@ class RouteReview {
   const AlertConfig& config_;
   oncall::OnCallSetup& setup_;
   const Settings& settings_;
-  // A copy whose rules each use sets. It has a fallback, so that it shows a missing route even in a
-  // cluster that pages for no alert yet.
-  mutable AlertConfig probe_;
+  mutable std::optional<AlertConfig> probe_;
   std::vector<std::string> unrouted_heartbeats_;
   std::vector<std::string> silent_heartbeats_;
   std::map<std::string, std::vector<std::string>> routes_;  // What pages each target.
@@ -390,14 +390,6 @@ Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartb
   set("severity", child(heartbeat, "severity"));
   add_heartbeat_labels(labels, name);
   return labels;
-}
-
-Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup) {
-  Findings findings;
-  work::Steps steps;
-  review_routes(steps, config, setup, /*has_unrouted_alert=*/false, findings);
-  steps.run_all();
-  return findings;
 }
 
 void review_routes(work::Steps& steps, const AlertConfig& config, oncall::OnCallSetup& setup,

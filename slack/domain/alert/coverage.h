@@ -14,8 +14,7 @@ namespace slack::alerts {
 // Returns the labels of the alert that the heartbeat raises when it stops.
 [[nodiscard]] Labels labels_of_heartbeat(const std::string& name, const nlohmann::json& heartbeat);
 
-[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup);
-// The same in steps, which append to `findings`. The arguments must outlive them.
+// The steps append to `findings`. The arguments must outlive them.
 // `has_unrouted_alert` says whether an alert with Routing::lacks_route() is firing.
 void review_routes(work::Steps& steps, const AlertConfig& config, oncall::OnCallSetup& setup,
                    bool has_unrouted_alert, Findings& findings);

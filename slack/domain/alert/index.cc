@@ -74,14 +74,17 @@ std::vector<std::string> AlertIndex::keys_in_group(std::uint64_t source,
 }
 
 std::vector<std::string> AlertIndex::next_unindexed() {
-  if (complete_) return {};
-  const auto marked = context_.local_rows().get(kIndexCompleteRow);
-  complete_ = marked && *marked;
-  if (complete_) return {};
-  std::vector<std::string> keys = scan_.next(context_);
+  if (is_marked_) return {};
+  if (!complete_) {
+    const auto mark = context_.local_rows().get(kIndexCompleteRow);
+    is_marked_ = complete_ = mark && *mark;
+    if (is_marked_) return {};
+  }
+  std::vector<std::string> keys = complete_ ? std::vector<std::string>() : scan_.next(context_);
   complete_ = scan_.done();
-  has_keys_ |= !keys.empty();
-  if (complete_ && has_keys_) context_.local_rows().put(kIndexCompleteRow, "");
+  // A store without alerts gets its mark with the first one.
+  is_marked_ = complete_ && !context_.document_keys(documents::kAlertPrefix, {}, 1).empty();
+  if (is_marked_) context_.local_rows().put(kIndexCompleteRow, "");
   return keys;
 }
 

@@ -48,7 +48,7 @@ class AlertIndex {
   FeatureContext& context_;
   work::KeyScan scan_{documents::kAlertPrefix};
   bool complete_ = false;
-  bool has_keys_ = false;  // Without any, the next scan costs nothing.
+  bool is_marked_ = false;  // A row says that it is complete.
 };
 
 }  // namespace slack::alerts

@@ -12,6 +12,8 @@
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/runtime/feature/decoded_values.h"
+#include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {
 namespace {
@@ -19,8 +21,8 @@ namespace {
 constexpr std::size_t kAnsweredNamesMax = 5;
 constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
-// An alert that its sender no longer lists is not what the person has in mind. One that has returned
-// or risen since has a later page.
+// An alert that its sender no longer lists is not what the person has in mind. One that has
+// returned or risen since has a later page.
 bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
          std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
@@ -61,6 +63,30 @@ bool was_passed_on_by(FeatureContext& context, const std::string& person, const 
            });
   });
 }
+
+// Whom the pages of each home have gone to. A home is read when it is asked for.
+template <auto& kPrefix>
+struct PagedPeople : Follower {
+  PagedPeople() : Follower(kPrefix) {}
+
+  static bool has_any(FeatureContext& context, const Home& home, const std::set<std::string>& ids) {
+    auto& known = context.decoded_values().lasting<PagedPeople>();
+    for (const std::string& key : std::exchange(known.stale, {}))
+      known.people.erase(Home::from_key(key).value_or(Home()));
+    if (!known.people.contains(home)) {
+      const auto facts = own_facts_of(context, home);
+      if (!facts) return true;
+      std::set<std::string>& all = known.people[home];
+      for (const Page& page : facts->pages) {
+        all.insert(page.start.target);
+        all.insert_range(page.people());
+      }
+    }
+    return std::ranges::find_first_of(ids, known.people[home]) != ids.end();
+  }
+
+  std::map<Home, std::set<std::string>> people;
+};
 
 class OwnPageAnswers {
  public:
@@ -231,6 +257,18 @@ PageFilter pages_of(FeatureContext& context, const std::string& person) {
     const auto is_own = [&](const std::string& id) { return ids.contains(id); };
     return is_own(page.start.target) || std::ranges::any_of(page.people(), is_own);
   };
+}
+
+bool may_have_paged(FeatureContext& context, const Home& home, const std::set<std::string>& ids) {
+  return home.is_service()
+             ? PagedPeople<documents::kServicePages.prefix>::has_any(context, home, ids)
+             : PagedPeople<documents::kIncident.prefix>::has_any(context, home, ids);
+}
+
+// A command that names whom to page can correct a page that is now with someone else.
+std::set<Home> homes_to_answer(const PageDirectory& directory, const std::string& person,
+                               const Command& command) {
+  return directory.homes(page_in_place_of(command) ? "" : person);
 }
 
 bool has_passed_on(const AlertRequest& request, const Home& home, const PageFilter& is_chosen) {

@@ -23,8 +23,11 @@ using OnTested = std::function<void(const std::vector<TestedContact>&)>;
 
 // Shared by the features of one replica. Those that have the data set it when they start.
 struct PageDirectory {
-  // Returns the incidents and services that may have a page to answer.
-  std::function<std::set<Home>()> homes = [] { return std::set<Home>(); };
+  // Returns the incidents and services in which the person may have a page to answer. With "", it
+  // returns those of everyone.
+  std::function<std::set<Home>(const std::string& person)> homes = [](const std::string&) {
+    return std::set<Home>();
+  };
   // Repeating a request changes nothing.
   std::function<Reply(const Caller&, const PagerCommand&, const crdt::RequestId&)> run =
       [](auto&&...) { return Reply(); };
@@ -47,6 +50,13 @@ using PageFilter = std::function<bool(const Home& home, const Page&)>;
 // Selects the pages that have gone to the person. A quiet page has not if all of their contacts are
 // only for urgent ones.
 [[nodiscard]] PageFilter pages_of(FeatureContext& context, const std::string& person);
+
+// Whether a page of the incident or service may have gone to one of the ids.
+[[nodiscard]] bool may_have_paged(FeatureContext& context, const Home& home,
+                                  const std::set<std::string>& ids);
+// Returns the homes to search for the pages that the person's command can answer.
+[[nodiscard]] std::set<Home> homes_to_answer(const PageDirectory& directory,
+                                             const std::string& person, const Command& command);
 
 // Whether one of the chosen pages is with someone else because the actor has passed it on.
 [[nodiscard]] bool has_passed_on(const AlertRequest& request, const Home& home,

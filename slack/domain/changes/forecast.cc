@@ -38,12 +38,6 @@ std::optional<FirstRing> first_ring_of(const std::vector<std::string>& people,
   return first;
 }
 
-// Returns ":" and the start of the hash for the sender of a service's key, and otherwise "".
-std::string key_suffix_of(const std::string& token) {
-  return token.starts_with(kServiceKeyTokenPrefix) ? token.substr(shared_key_name(token).size())
-                                                   : "";
-}
-
 // A record has the latest report, which is often a milder one before the recovery. Routes match the
 // sender's word, so the new one is of the same sort: a name, a priority or a usual word.
 void raise_to_highest(Labels& labels, const std::string& highest,
@@ -63,46 +57,42 @@ void raise_to_highest(Labels& labels, const std::string& highest,
 
 }  // namespace
 
-void Forecaster::read_routes(const ApplyPreview& values, oncall::OnCallSetup& setup) {
+std::string key_suffix_of(const std::string& token) {
+  return token.starts_with(kServiceKeyTokenPrefix) ? token.substr(shared_key_name(token).size())
+                                                   : "";
+}
+
+void Forecaster::read_routes(const ApplyPreview& values) {
   config_ = alerts::alert_config_of(values);
   const auto times_of = [&](const oncall::Hours& hours) {
-    return hours.open_times(setup.peer().utc_offset, {now_, now_ + kForecastSpan});
+    return hours.open_times(setup_.peer().utc_offset, {now_, now_ + kForecastSpan});
   };
   for (const auto& [name, service] : config_.services) {
     for (const std::string& hash : service.keys)
       senders_[key_suffix_of(oncall::key_sender_name(name, hash))] = {name};
     if (service.holds(true)) urgent_hours_[name] = times_of(service.hours.value());
   }
-  for (const auto& [window, hours] : oncall::declared_windows(setup.reader()))
+  for (const auto& [window, hours] : oncall::declared_windows(setup_.reader()))
     windows_.emplace_back(window,
                           hours ? times_of(hours.value()) : Times{{window.start, window.end}});
-  for (const std::string& name : setup.names(kHeartbeatKeys)) {
-    const nlohmann::json entry = setup.reader().json(kHeartbeatKeys, name);
+  for (const std::string& name : setup_.names(kHeartbeatKeys)) {
+    const nlohmann::json entry = setup_.reader().json(kHeartbeatKeys, name);
     senders_[name] = {to_lower(trim(string_at(entry, "service"))),
                       alerts::labels_of_heartbeat(name, entry)};
   }
 }
 
-void Forecaster::read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted) {
-  if (config_.safeguards.fallback_target() == oncall::kOperatorsTarget)
-    targets_[oncall::kOperatorsTarget] =
-        target_of(setup.policy_for(oncall::kOperatorsTarget).value(), setup);
-  for (const std::string_view family : oncall::kTargetKeys) {
-    for (const std::string& name : setup.names(family)) {
-      if (targets_.contains(name) || !is_wanted(name)) continue;
-      if (const auto policy = setup.policy_for(name)) targets_[name] = target_of(*policy, setup);
-    }
+const std::optional<Forecaster::Target>& Forecaster::target(const std::string& name) const {
+  const auto [known, is_new] = targets_.try_emplace(name);
+  const auto has_it = [&](std::string_view family) { return setup_.reader().has(family, name); };
+  if (is_new &&
+      (name == oncall::kOperatorsTarget || std::ranges::any_of(oncall::kTargetKeys, has_it))) {
+    if (const auto policy = setup_.policy_for(name)) known->second = target_of(*policy);
   }
+  return known->second;
 }
 
-void Forecaster::copy_targets(const Forecaster& other, const TargetFilter& is_wanted) {
-  for (const auto& target : other.targets_) {
-    if (is_wanted(target.first)) targets_.insert(target);
-  }
-}
-
-Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
-                                         oncall::OnCallSetup& setup) const {
+Forecaster::Target Forecaster::target_of(const oncall::Policy& policy) const {
   const crdt::WallTime end = now_ + kForecastSpan;
   const auto is_room = [](const std::string& user) { return PersonId(user).is_room(); };
   Target target{{}, policy.delay};
@@ -112,7 +102,7 @@ Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
              .has_only_rooms = given.schedules.empty() && !given.people.empty() &&
                                std::ranges::all_of(given.people, is_room)});
     const auto add = [&](Staffing& staffing, const oncall::People& people, oncall::Interval time) {
-      const auto ring = first_ring_of(people, setup);
+      const auto ring = first_ring_of(people, setup_);
       if (!ring) return;
       Times& times = staffing[*ring];
       if (times.empty() || times.back().second < time.first || time.first < times.back().first)
@@ -120,33 +110,34 @@ Forecaster::Target Forecaster::target_of(const oncall::Policy& policy,
       times.back().second = std::max(times.back().second, time.second);
     };
     const auto add_shifts = [&](Staffing& staffing, const oncall::Schedule& schedule) {
-      for (const auto& shift : shifts_between(schedule, setup.peer().utc_offset, now_, end))
+      for (const auto& shift : shifts_between(schedule, setup_.peer().utc_offset, now_, end))
         add(staffing, shift.people, {shift.start, shift.end});
     };
     for (const std::string& user : given.people) {
-      const Times away = times_of(setup.absences(user));
+      const Times away = times_of(setup_.absences(user));
       for (const auto& time : oncall::times_without({{now_, end}}, away))
         add(step.present, {user}, time);
       if (!away.empty()) add(step.with_absent, {user}, {now_, end});
     }
     for (const std::string& name : given.schedules) {
-      const oncall::Schedule schedule = setup.schedule(name).value_or(oncall::Schedule());
+      const oncall::Schedule schedule = setup_.schedule(name).value_or(oncall::Schedule());
       add_shifts(step.present, schedule);
       if (!schedule.away.empty()) add_shifts(step.with_absent, schedule.as_planned());
     }
-    // No later step can ring sooner.
-    if (std::ranges::contains(step.present[FirstRing()], std::pair(now_, end))) break;
+    // No later step can ring sooner, and nobody who is away is needed.
+    if (!std::ranges::contains(step.present[FirstRing()], std::pair(now_, end))) continue;
+    for (Step& one : target.steps) one.with_absent.clear();
+    break;
   }
   return target;
 }
 
 bool Forecaster::add_target(Forecast& forecast, const std::string& name, crdt::WallTime time,
                             bool rings_absent) const {
-  const auto found = targets_.find(name);
-  if (found == targets_.end()) return false;
-  std::chrono::seconds elapsed =
-      forecast.is_fallback ? std::chrono::seconds(0) : found->second.delay;
-  for (const Step& step : found->second.steps) {
+  const std::optional<Target>& found = target(name);
+  if (!found) return false;
+  std::chrono::seconds elapsed = forecast.is_fallback ? std::chrono::seconds(0) : found->delay;
+  for (const Step& step : found->steps) {
     bool waits = step.has_only_rooms;
     for (const auto& [own, times] : rings_absent ? step.with_absent : step.present) {
       if (!is_within(times, time)) continue;

@@ -1,8 +1,8 @@
 // Works out whom a stored alert would page if its sender reported it anew.
 #pragma once
 
-#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -35,18 +35,17 @@ struct Forecast {
   [[nodiscard]] bool wakes() const { return is_urgent && !targets.empty(); }
 };
 
-// A snapshot of one configuration, and of who is on call in the coming week.
+// Returns ":" and the start of the hash for the sender of a service's key, and otherwise "".
+[[nodiscard]] std::string key_suffix_of(const std::string& token);
+
+// One configuration, and who is on call in the coming week.
 class Forecaster {
  public:
-  // It needs the routes and every target before it can forecast.
-  explicit Forecaster(crdt::WallTime now) : now_(now) {}
+  // `setup` must outlive it. It needs the routes before it can forecast.
+  explicit Forecaster(oncall::OnCallSetup& setup) : setup_(setup), now_(setup.peer().now) {}
 
-  // `setup` reads `values`.
-  void read_routes(const ApplyPreview& values, oncall::OnCallSetup& setup);
-  // Both add the targets that `is_wanted` selects.
-  using TargetFilter = std::function<bool(const std::string& name)>;
-  void read_targets(oncall::OnCallSetup& setup, const TargetFilter& is_wanted);
-  void copy_targets(const Forecaster& other, const TargetFilter& is_wanted);
+  // Takes the values that its setup reads.
+  void read_routes(const ApplyPreview& values);
 
   // An alert that has ended counts as coming at the same time of the week, at its highest
   // severity. REQUIRES its details.
@@ -54,8 +53,9 @@ class Forecaster {
   // For each declared heartbeat, if it stopped now.
   [[nodiscard]] std::map<std::string, Forecast> heartbeats() const;
   [[nodiscard]] const alerts::AlertConfig& config() const { return config_; }
-  [[nodiscard]] bool has_same_targets(const Forecaster& other) const {
-    return targets_ == other.targets_;
+  // Whether a page for the target rings at the same times under both.
+  [[nodiscard]] bool has_same_target(const Forecaster& other, const std::string& name) const {
+    return target(name) == other.target(name);
   }
 
  private:
@@ -80,16 +80,19 @@ class Forecaster {
     Labels labels{};  // Of a heartbeat.
   };
 
-  [[nodiscard]] Target target_of(const oncall::Policy& policy, oncall::OnCallSetup& setup) const;
+  // Each is worked out once. Returns nothing unless the name is an entry's or the operators'.
+  [[nodiscard]] const std::optional<Target>& target(const std::string& name) const;
+  [[nodiscard]] Target target_of(const oncall::Policy& policy) const;
   [[nodiscard]] Forecast forecast_for(const alerts::Routing& routing, const Labels& labels,
                                       crdt::WallTime time) const;
   // Returns false if the target reaches nobody at that time.
   bool add_target(Forecast& forecast, const std::string& name, crdt::WallTime time,
                   bool rings_absent) const;
 
+  oncall::OnCallSetup& setup_;
   crdt::WallTime now_;
   alerts::AlertConfig config_;
-  std::map<std::string, Target> targets_;
+  mutable std::map<std::string, std::optional<Target>> targets_;
   std::map<std::string, Times> urgent_hours_;  // By service, for those that hold urgent alerts.
   std::vector<std::pair<oncall::Window, Times>> windows_;  // The declared ones.
   // The senders that the configuration defines, by a heartbeat's name and by the end of a key's.

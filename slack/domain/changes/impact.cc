@@ -6,16 +6,21 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/decide/attention.h"
 #include "slack/domain/alert/model/wording.h"
+#include "slack/domain/changes/affected_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::changes {
 namespace {
 
+constexpr std::size_t kAlertsPerStep = 5;
 // A shorter delay filters blips. A longer one keeps an outage silent.
 constexpr std::chrono::minutes kHarmlessDelayMax{15};
 
@@ -70,6 +75,18 @@ bool decides_routes(const EntryId& entry) {
           !std::ranges::contains(oncall::kRenamableKeys, entry.family));
 }
 
+// Returns the entry without the keys on which no forecast depends.
+nlohmann::json routing_part(users::SharedReader& reader, const EntryId& entry) {
+  nlohmann::json value = reader.json(entry.family, entry.name);
+  if (!value.is_object()) return value;
+  if (entry.family == oncall::kServiceKeys) {
+    for (const char* key : {"channel", "name", "rooms", "team"}) value.erase(key);
+  } else if (entry.family == kPlaybookKeyPrefix && child(value, "page").is_null()) {
+    return nullptr;
+  }
+  return value;
+}
+
 }  // namespace
 
 std::string_view Effect::kind_name() const {
@@ -86,24 +103,66 @@ std::string Effect::message() const {
 }
 
 ImpactScan::ImpactScan(Proposal& proposal, bool counts_private)
-    : before_(proposal.before.peer().now),
-      after_(proposal.after.peer().now),
-      deleted_(proposal.deleted),
-      counts_private_(counts_private) {
-  const auto may_differ = [&](const std::string& name) {
-    return oncall::is_concerned_target(proposal.after.reader(), name);
+    : proposal_(proposal),
+      before_(proposal.before),
+      after_(proposal.after),
+      counts_private_(counts_private) {}
+
+void ImpactScan::add_steps(work::Steps& steps) {
+  std::vector<EntryId> changed(std::from_range, proposal_.created);
+  changed.append_range(proposal_.updated);
+  if (changed.empty() && proposal_.deleted.empty()) return;
+  steps.for_each([changed] { return changed; },
+                 [this](const EntryId& entry) {
+                   if (decides_routes(entry) && routing_part(proposal_.before.reader(), entry) !=
+                                                    routing_part(proposal_.after.reader(), entry))
+                     changed_routes_.insert(entry);
+                 });
+  const auto may_differ = [this] {
+    std::vector<std::string> names{oncall::kOperatorsTarget};
+    for (const std::string_view family : oncall::kTargetKeys)
+      names.append_range(proposal_.after.reader().concerned_names(family));
+    return names;
   };
-  before_.read_targets(proposal.before, may_differ);
-  after_.read_targets(proposal.after, may_differ);
-  is_needed_ = !deleted_.empty() || !before_.has_same_targets(after_) ||
-               std::ranges::any_of(proposal.created, decides_routes) ||
-               std::ranges::any_of(proposal.updated, decides_routes);
-  if (!is_needed_) return;
-  before_.read_routes(proposal.old_values, proposal.before);
-  after_.read_routes(proposal.new_values, proposal.after);
-  before_.read_targets(proposal.before, std::not_fn(may_differ));
-  after_.copy_targets(before_, std::not_fn(may_differ));
+  steps.for_each(may_differ, [this](const std::string& name) {
+    if (!before_.has_same_target(after_, name)) changed_targets_.insert(name);
+  });
+  steps.nest([this](work::Steps& inner) {
+    if (!proposal_.deleted.empty() || !changed_routes_.empty() || !changed_targets_.empty())
+      try_affected_alerts(inner);
+  });
+}
+
+std::optional<std::set<std::string>> ImpactScan::affected_words() {
+  if (!proposal_.deleted.empty() || !proposal_.renames.empty() ||
+      crdt::injected(crdt::Bug::kSettingsAreNotIndexed))
+    return std::nullopt;
+  std::set<std::string> names = changed_targets_;
+  for (const EntryId& entry : changed_routes_) {
+    if (entry.family != oncall::kServiceKeys) return std::nullopt;
+    names.insert(entry.name);
+  }
+  return words_leading_to(std::move(names), before_.config(), after_.config());
+}
+
+void ImpactScan::try_affected_alerts(work::Steps& steps) {
+  before_.read_routes(proposal_.old_values);
+  after_.read_routes(proposal_.new_values);
   unseen_heartbeats_ = before_.heartbeats();
+  DocumentReader& store = *proposal_.before.peer().documents;
+  if (const auto words = affected_words()) {
+    auto& index = store.decoded_values().lasting<AlertWords>();
+    steps.repeat([&] { return derive_some(store, index, kAlertsPerStep); });
+    steps.for_each([&index, words] { return index.keys_with(*words); },
+                   [this](const std::string& key) { add(key); });
+  } else {
+    steps.repeat([this, &store, last = std::string()]() mutable {
+      const auto keys = store.document_keys(documents::kAlertPrefix, last, kAlertsPerStep);
+      for (const std::string& key : keys) add(last = key);
+      return keys.empty();
+    });
+  }
+  steps.then([this] { finish(); });
 }
 
 void ImpactScan::finish() {
@@ -115,16 +174,18 @@ void ImpactScan::finish() {
   }
 }
 
-void ImpactScan::add(const std::string& record_key, const ReadDocument& read) {
-  const auto document = read(record_key);
+void ImpactScan::add(const std::string& record_key) {
+  if (!alerts::is_record_key(record_key)) return;
+  const auto document = proposal_.before.peer().document(record_key);
   if (!document) return;
   const alerts::AlertRecord record = alerts::read_record(record_key, *document);
   if (!record.details) return;
-  if (!deleted_.empty() && record.state() == alerts::AlertState::kFiring) note_uses(record);
+  if (!proposal_.deleted.empty() && record.state() == alerts::AlertState::kFiring)
+    note_uses(record);
   if (record.is_heartbeat())
     unseen_heartbeats_.erase(std::string(label_value(record.details->alert.labels, "heartbeat")));
   tally(before_(record), after_(record), pages_at_once(record), [&] {
-    return is_public(record, read) ? plain_text(alert_name(record.details.value().alert)) : "";
+    return is_public(record) ? plain_text(alert_name(record.details.value().alert)) : "";
   });
 }
 
@@ -149,7 +210,7 @@ void ImpactScan::tally(Forecast was, const Forecast& is, bool is_at_once,
 // The configuration names the other policies of an alert.
 void ImpactScan::note_uses(const alerts::AlertRecord& record) {
   const auto note = [&](const EntryId& entry) {
-    if (deleted_.contains(entry)) uses_.push_back({entry, "firing alert"});
+    if (proposal_.deleted.contains(entry)) uses_.push_back({entry, "firing alert"});
   };
   const alerts::AlertConfig& config = before_.config();
   note({oncall::kServiceKeys, routing_of(record, config).service});
@@ -162,7 +223,8 @@ void ImpactScan::note_uses(const alerts::AlertRecord& record) {
   }
 }
 
-bool ImpactScan::is_public(const alerts::AlertRecord& record, const ReadDocument& read) {
+bool ImpactScan::is_public(const alerts::AlertRecord& record) {
+  const ReadDocument& read = proposal_.before.peer().document;
   const alerts::Listing& listing = record.current();
   if (record.details.value().is_private || listing.is_private) return false;
   const auto [known, added] = public_incidents_.try_emplace(listing.incident);

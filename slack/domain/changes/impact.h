@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -33,18 +34,15 @@ struct Effect {
   auto operator<=>(const Effect&) const = default;
 };
 
-// It keeps nothing of the proposal or the store, so a scan can take several transactions.
 class ImpactScan {
  public:
   // Without `counts_private`, private alerts are in no effect. A manager could otherwise find
-  // out their labels by trying routes.
+  // out their labels by trying routes. The proposal must outlive the scan.
   ImpactScan(Proposal& proposal, bool counts_private);
 
-  // False if the change cannot affect any alert.
-  [[nodiscard]] bool is_needed() const { return is_needed_; }
-  void add(const std::string& record_key, const ReadDocument& read);
-  // After the last record, adds the declared heartbeats that have none.
-  void finish();
+  // The results are complete after these steps. They can take several transactions, as long as no
+  // setting changes.
+  void add_steps(work::Steps& steps);
 
   // The worst and most frequent first.
   [[nodiscard]] std::vector<Effect> effects() const;
@@ -59,17 +57,24 @@ class ImpactScan {
     std::string example{};
   };
 
+  // Returns the words_leading_to() what has changed, or nothing if every alert must be tried.
+  [[nodiscard]] std::optional<std::set<std::string>> affected_words();
+  void try_affected_alerts(work::Steps& steps);
+  void add(const std::string& record_key);
+  // Adds the declared heartbeats that have no record.
+  void finish();
   // `public_name` returns "" for an alert that not everyone may see.
   void tally(Forecast was, const Forecast& is, bool is_at_once,
              const std::function<std::string()>& public_name);
   void note_uses(const alerts::AlertRecord& record);
-  [[nodiscard]] bool is_public(const alerts::AlertRecord& record, const ReadDocument& read);
+  [[nodiscard]] bool is_public(const alerts::AlertRecord& record);
 
+  Proposal& proposal_;
   Forecaster before_;
   Forecaster after_;
-  std::set<EntryId> deleted_;
   bool counts_private_;
-  bool is_needed_ = false;
+  std::set<EntryId> changed_routes_;
+  std::set<std::string> changed_targets_;
   std::size_t silenced_in_private_ = 0;
   std::map<Effect, Tally> tallies_;
   std::map<std::string, Forecast> unseen_heartbeats_;  // Before the change.

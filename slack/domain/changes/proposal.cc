@@ -1,22 +1,39 @@
 #include "slack/domain/changes/proposal.h"
 
 #include <algorithm>
-#include <map>
 
-#include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/domain/oncall/duties.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::changes {
 
 namespace {
 
-// Whether all that the entry affects refers to it by name. A person can also be named by their
-// Slack id, and the other sections apply to every alert.
+// For more in one section, reviewing all entries costs less than finding the concerned ones.
+constexpr std::size_t kListedEntriesMax = 100;
+
+// Whether all that the entry affects names it. The other sections apply to every alert, and a
+// person who gets another id is named differently.
 bool has_only_named_effects(const EntryId& entry, Proposal& proposal) {
   if (entry.family != oncall::kPeopleKeys)
-    return std::ranges::contains(oncall::kRenamableKeys, entry.family);
-  return proposal.created.contains(entry) &&
-         PersonId(proposal.after.people().id_of(entry.name)).is_local();
+    return entry.family == kPlaybookKeyPrefix ||
+           std::ranges::contains(oncall::kRenamableKeys, entry.family);
+  return proposal.before.people().id_of(entry.name) == proposal.after.people().id_of(entry.name);
+}
+
+// A Slack id is no reference, and neither is an override that has been added to a schedule.
+std::vector<EntryId> entries_with_person(oncall::OnCallSetup& setup, const std::string& name) {
+  std::vector<EntryId> entries;
+  const std::set<std::string> ids = setup.people().ids_of(name);
+  for (std::string& schedule : oncall::schedules_naming(setup, ids))
+    entries.push_back({oncall::kScheduleKeys, std::move(schedule)});
+  for (const std::string_view family :
+       {oncall::kTeamKeys, oncall::kPolicyKeys, kPlaybookKeyPrefix}) {
+    for (std::string& other : setup.reader().naming(family, setup.people().words_for(name)))
+      entries.push_back({family, std::move(other)});
+  }
+  return entries;
 }
 
 EntryId entry_named_by(const oncall::Reference& one, users::SharedReader& reader) {
@@ -37,26 +54,10 @@ std::set<EntryId> with_what_they_use(std::vector<EntryId> entries, users::Shared
 }
 
 std::set<EntryId> with_their_users(std::vector<EntryId> entries, users::SharedReader& reader) {
-  // Most references are to people. They use nothing, and teams use only them.
-  std::set<std::string_view> unreached;
-  for (const std::string_view family : {oncall::kPeopleKeys, oncall::kTeamKeys}) {
-    if (std::ranges::contains(entries, family, &EntryId::family)) break;
-    unreached.insert(family);
-  }
-  // Resolving takes most of the time, and only a rename leads to an entry of another name.
-  std::set<std::string> renamed;
-  for (const std::string& history : reader.names(oncall::kNameHistoryKeys))
-    renamed.insert(history.substr(history.find('/') + 1));
-  const std::vector<oncall::Reference> references = oncall::all_references(reader, unreached);
-  std::multimap<std::string, const oncall::Reference*> by_name;
-  for (const oncall::Reference& one : references)
-    by_name.emplace(renamed.contains(one.name) ? entry_named_by(one, reader).name : one.name, &one);
   std::set<EntryId> found(entries.begin(), entries.end());
   for (std::size_t next = 0; next < entries.size(); ++next) {
-    for (auto [link, end] = by_name.equal_range(entries[next].name); link != end; ++link) {
-      const oncall::Reference& one = *link->second;
-      if (entry_named_by(one, reader) == entries[next] && found.insert(one.from).second)
-        entries.push_back(one.from);
+    for (const EntryId& user : oncall::users_of(reader, entries[next])) {
+      if (found.insert(user).second) entries.push_back(user);
     }
   }
   return found;
@@ -67,7 +68,7 @@ std::optional<std::set<std::string>> keys_concerned_by(Proposal& proposal) {
   if (!proposal.deleted.empty() || !proposal.renames.empty()) return std::nullopt;
   std::vector<EntryId> listed;
   for (const auto& section : proposal.file.items()) {
-    if (section.value().empty()) return std::nullopt;
+    if (section.value().empty() || section.value().size() > kListedEntriesMax) return std::nullopt;
     for (const auto& item : section.value().items()) {
       const auto entry =
           oncall::entry_at(crdt::concat("incident/", section.key(), "/", item.key()));
@@ -76,6 +77,8 @@ std::optional<std::set<std::string>> keys_concerned_by(Proposal& proposal) {
     }
   }
   std::set<EntryId> entries = with_what_they_use(listed, proposal.after.reader());
+  for (const auto& person : child(proposal.file, "people").items())
+    listed.append_range(entries_with_person(proposal.after, person.key()));
   entries.merge(with_their_users(listed, proposal.after.reader()));
   std::set<std::string> keys;
   for (const EntryId& entry : entries) keys.insert(entry.key());

@@ -61,8 +61,9 @@ class Renamer {
       : renames_(renames), stored_(stored), planned_(planned), before_(stored), after_(planned) {}
 
   crdt::Result<void> run() {
+    const ApplyPreview changed{planned_.file, planned_.values};
     for (const std::string_view family : oncall::kRenamableKeys) {
-      for (const std::string& name : after_.names(family)) {
+      for (const std::string& name : changed.names(family)) {
         if (before_.has(family, name)) continue;
         if (const auto claimed = claim({family, name}); !claimed) return claimed;
       }

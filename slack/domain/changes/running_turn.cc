@@ -117,16 +117,15 @@ struct ScheduleChange {
 
 }  // namespace
 
-std::vector<std::string> on_call_changes(Proposal& proposal) {
-  std::vector<std::string> texts;
+void add_on_call_changes(work::Steps& steps, Proposal& proposal, std::vector<std::string>& texts) {
   if (member(proposal.file, "schedules") == nullptr && member(proposal.file, "people") == nullptr)
-    return texts;
+    return;
   oncall::OnCallSetup& setup = proposal.after;
-  for (const std::string& name : setup.reader().concerned_names(oncall::kScheduleKeys)) {
+  setup.reader().visit_concerned(steps, oncall::kScheduleKeys, [&](const std::string& name) {
     const EntryId entry{oncall::kScheduleKeys, name};
     auto before = proposal.before.schedule(proposal.before_renames(entry).name);
     auto after = setup.schedule(name);
-    if (!before || !after) continue;
+    if (!before || !after) return;
     // Someone who gains or loses a Slack account gets another id.
     before->rename_people([&](const std::string& user) {
       return setup.people().id_of(proposal.before.people().entry_of(user));
@@ -134,8 +133,7 @@ std::vector<std::string> on_call_changes(Proposal& proposal) {
     const ScheduleChange change{setup, *std::move(before), *std::move(after)};
     if (const auto difference = change.difference_to(change.after))
       texts.push_back(entry.path() + ": " + change.text_of(*difference));
-  }
-  return texts;
+  });
 }
 
 }  // namespace slack::changes

@@ -8,8 +8,8 @@
 
 namespace slack::changes {
 
-// Returns a sentence without its period for each schedule in which others would be on call now, or
+// Adds a sentence without its period for each schedule in which others would be on call now, or
 // have a running turn. It has the entries of `edits` that keep that turn, if there are any.
-[[nodiscard]] std::vector<std::string> on_call_changes(Proposal& proposal);
+void add_on_call_changes(work::Steps& steps, Proposal& proposal, std::vector<std::string>& texts);
 
 }  // namespace slack::changes

@@ -1,7 +1,6 @@
 #include "slack/domain/changes/unpageable.h"
 
 #include <algorithm>
-#include <functional>
 #include <set>
 
 #include "slack/base/ids/person_id.h"
@@ -51,10 +50,10 @@ std::set<std::string> people_on_call_in(oncall::OnCallSetup& setup, const EntryI
   return people;
 }
 
-// `former` returns an entry under the name that it had before the change.
-template <class Former>
+// `former` is the entry under the name that it had before the change.
 std::vector<std::string> unpageable_only_after(oncall::OnCallSetup& before,
-                                               oncall::OnCallSetup& after, Former former) {
+                                               oncall::OnCallSetup& after, const EntryId& former,
+                                               const EntryId& entry) {
   // Someone who gains or loses a Slack account gets another id.
   const auto id_after = [&](const std::string& user) {
     return after.people().id_of(before.people().entry_of(user));
@@ -65,35 +64,42 @@ std::vector<std::string> unpageable_only_after(oncall::OnCallSetup& before,
   const auto is_no_news = [&](const std::string& user) {
     return !why_unpageable(before, user).empty() || after.is_deactivated(id_after(user));
   };
+  std::set<std::string> people = people_on_call_in(after, entry, is_unpageable);
+  if (people.empty()) return {};
+  for (const std::string& user : people_on_call_in(before, former, is_no_news))
+    people.erase(id_after(user));
   std::vector<std::string> texts;
-  for (const std::string_view family : {oncall::kScheduleKeys, oncall::kPolicyKeys}) {
-    for (const std::string& name : after.reader().concerned_names(family)) {
-      const EntryId entry{family, name};
-      std::set<std::string> people = people_on_call_in(after, entry, is_unpageable);
-      if (people.empty()) continue;
-      for (const std::string& user : people_on_call_in(before, former(entry), is_no_news))
-        people.erase(id_after(user));
-      for (const std::string& user : people) {
-        texts.push_back(crdt::concat(entry.path(), ": ", after.label(user),
-                                     " cannot be paged, because ", why_unpageable(after, user)));
-      }
-    }
+  texts.reserve(people.size());
+  for (const std::string& user : people) {
+    texts.push_back(crdt::concat(entry.path(), ": ", after.label(user),
+                                 " cannot be paged, because ", why_unpageable(after, user)));
   }
   return texts;
 }
 
 }  // namespace
 
-std::vector<std::string> newly_unpageable(Proposal& proposal) {
-  return unpageable_only_after(proposal.before, proposal.after,
-                               [&](const EntryId& one) { return proposal.before_renames(one); });
+void add_newly_unpageable(work::Steps& steps, Proposal& proposal, std::vector<std::string>& texts) {
+  for (const std::string_view family : {oncall::kScheduleKeys, oncall::kPolicyKeys}) {
+    proposal.after.reader().visit_concerned(steps, family, [&, family](const std::string& name) {
+      const EntryId entry{family, name};
+      texts.append_range(unpageable_only_after(proposal.before, proposal.after,
+                                               proposal.before_renames(entry), entry));
+    });
+  }
 }
 
 std::vector<std::string> newly_unpageable(const PeerView& peer, const AppSettings& next) {
   oncall::OnCallSetup before(peer);
   oncall::OnCallSetup after(PeerView{peer.now, next, peer.utc_offset, peer.document,
-                                     peer.document_keys, peer.has_older_peer, peer.peer_names});
-  return unpageable_only_after(before, after, std::identity());
+                                     peer.document_keys, peer.has_older_peer, peer.peer_names,
+                                     peer.documents});
+  std::vector<std::string> texts;
+  for (const std::string_view family : {oncall::kScheduleKeys, oncall::kPolicyKeys}) {
+    for (const std::string& name : after.names(family))
+      texts.append_range(unpageable_only_after(before, after, {family, name}, {family, name}));
+  }
+  return texts;
 }
 
 }  // namespace slack::changes

@@ -8,10 +8,10 @@
 
 namespace slack::changes {
 
-// Returns a text for each such person in a schedule or a policy, unless that was so before. It
+// Adds a text for each such person in a schedule or a policy, unless that was so before. It
 // starts with the entry's JSON path. Marking someone as left does not count.
-[[nodiscard]] std::vector<std::string> newly_unpageable(Proposal& proposal);
-// The same for a change of the peer's settings to `next`.
+void add_newly_unpageable(work::Steps& steps, Proposal& proposal, std::vector<std::string>& texts);
+// Returns those for a change of the peer's settings to `next`.
 [[nodiscard]] std::vector<std::string> newly_unpageable(const PeerView& peer,
                                                         const AppSettings& next);
 

@@ -5,6 +5,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/incident/change/concurrency.h"
 #include "slack/domain/incident/change/playbooks.h"
+#include "slack/domain/incident/links/touches.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/runtime/feature/documents.h"
 
@@ -22,7 +23,7 @@ work::Prefixes MergeRepairs::follows() const { return {documents::kIncident.pref
 
 bool MergeRepairs::changed(const work::Change& change) {
   const auto id = ChannelId::from_key(change.key);
-  if (!id) return true;
+  if (!id || !may_follow_partition(context_, *id, change)) return true;
   first_.wait_until(*id, context_.now().steady + kFirstRepairAfter);
   all_.set_row(*id, change.row);
   all_.wait_until(*id, context_.now().steady + kLastRepairAfter);

@@ -1,5 +1,6 @@
 #include "slack/domain/incident/shown_names.h"
 
+#include <memory>
 #include <utility>
 
 #include "slack/domain/incident/settings/store.h"
@@ -8,11 +9,14 @@
 
 namespace slack::incident {
 
-std::function<KnownNames(NameKind)> shown_names_for(FeatureContext& context,
-                                                    const std::string& actor) {
-  return [&context, actor](NameKind kind) {
-    oncall::OnCallSetup setup(context);
-    if (!setup.admits(actor)) return KnownNames();
+std::function<const KnownNames&(NameKind)> shown_names_for(FeatureContext& context,
+                                                           const std::string& actor) {
+  return [&context, actor, own = std::shared_ptr<oncall::OnCallSetup>()](
+             NameKind kind) mutable -> const KnownNames& {
+    static const KnownNames kNone;
+    if (!own) own = std::make_shared<oncall::OnCallSetup>(context);
+    oncall::OnCallSetup& setup = *own;
+    if (!setup.admits(actor)) return kNone;
     if (kind == NameKind::kPerson) return setup.people().known_names();
     // The other kinds are in the order of their families.
     return oncall::known_names(setup.reader(),

@@ -12,8 +12,8 @@
 namespace slack::incident {
 
 // For Vocabulary::shown_names. A guest is told no names. The context must outlive it.
-[[nodiscard]] std::function<KnownNames(NameKind)> shown_names_for(FeatureContext& context,
-                                                                  const std::string& actor);
+[[nodiscard]] std::function<const KnownNames&(NameKind)> shown_names_for(FeatureContext& context,
+                                                                         const std::string& actor);
 
 // For Vocabulary::label_choices. The context must outlive it.
 [[nodiscard]] std::function<std::map<std::string, std::vector<std::string>>()> label_choices_for(

@@ -16,8 +16,7 @@ namespace slack::oncall {
 // Ignores case, and how a phone number is written.
 [[nodiscard]] std::string comparable_address(std::string_view typed);
 
-// Each query checks the versions of the stored contacts and parses only those that have changed, so
-// its result is always current. A corrupt value counts as absent.
+// A corrupt value counts as absent.
 class AddressBook {
  public:
   struct Entry {
@@ -41,19 +40,7 @@ class AddressBook {
   [[nodiscard]] bool belongs_to(const std::string& user, std::string_view address);
 
  private:
-  // The contacts in one family of documents.
-  struct Index {
-    std::map<std::string, std::uint64_t> versions;  // By user.
-    std::multimap<std::string, Entry> entries;      // By comparable_address().
-  };
-  using ReadContacts = std::vector<Contact> (*)(const crdt::Document&);
-
-  void update(Index& index, std::string_view prefix, ReadContacts read);
-  void update_listed();
-
   FeatureContext& context_;
-  Index listed_;
-  Index chosen_;
 };
 
 }  // namespace slack::oncall

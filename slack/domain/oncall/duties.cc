@@ -3,15 +3,24 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <ranges>
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/past.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/decoded_entries.h"
+#include "slack/runtime/derived/derived.h"
 
 namespace slack::oncall {
 namespace {
+
+std::vector<std::string> people_in_overrides(const crdt::Document& document) {
+  std::vector<std::string> people;
+  for (const Override& one : stored_overrides(document)) people.push_back(one.person);
+  return people;
+}
 
 // It reads no people, and so costs much less than OnCallSetup::schedule().
 bool schedule_names_any(OnCallSetup& setup, const std::string& name,
@@ -73,7 +82,9 @@ Duties own_duties(OnCallSetup& setup, const std::string& user, Interval range,
   };
   for (const std::string& name : schedules)
     add_own(duties_in_schedule(setup, name, schedule_of(name), range));
-  for (const std::string& name : setup.names(kPolicyKeys)) {
+  std::set<std::string> words = setup.people().words_for(user);
+  words.merge(Teams(setup).with_member(user));
+  for (const std::string& name : entries_naming(setup.reader(), kPolicyKeys, words)) {
     const auto names_user = [&](const PolicyStep& step) {
       return std::ranges::contains(step.people, user);
     };
@@ -106,10 +117,19 @@ std::vector<std::string> schedules_naming(OnCallSetup& setup, const std::string&
 }
 
 std::vector<std::string> schedules_naming(OnCallSetup& setup, const std::set<std::string>& ids) {
-  std::vector<std::string> names = setup.names(kScheduleKeys);
-  std::erase_if(names,
-                [&](const std::string& name) { return !schedule_names_any(setup, name, ids); });
-  return names;
+  users::SharedReader& reader = setup.reader();
+  std::set<std::string> names(std::from_range, reader.naming(kScheduleKeys, ids));
+  if (DocumentReader* documents = setup.peer().documents) {
+    for (const std::string& id : ids) {
+      for (const std::string& first :
+           names_with<documents::kSchedule.prefix, &people_in_overrides>(*documents, id))
+        names.insert(present_name(reader, kScheduleKeys, first));
+    }
+  }
+  std::erase_if(names, [&](const std::string& name) {
+    return !reader.has(kScheduleKeys, name) || !schedule_names_any(setup, name, ids);
+  });
+  return {names.begin(), names.end()};
 }
 
 std::vector<Shift> backup_shifts(OnCallSetup& setup, const std::string& name, Schedule schedule,
@@ -171,9 +191,15 @@ Duties planned_duties_of(OnCallSetup& setup, const std::string& user, Interval r
 
 Duties left_in_schedule(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         Interval range) {
-  if (schedule.away.empty()) return {};
+  Interval away{range.second, range.first};  // From the first absence in the range to the last.
+  for (const Absence& one : schedule.away | std::views::values | std::views::join) {
+    if (one.end <= range.first || range.second <= one.start) continue;
+    away.first = std::min(away.first, std::max(one.start, range.first));
+    away.second = std::max(away.second, std::min(one.end, range.second));
+  }
+  if (away.first >= away.second) return {};
   return parts_of_duties(
-      duties_in_schedule(setup, name, schedule.as_planned(), range), [&](const Duty& duty) {
+      duties_in_schedule(setup, name, schedule.as_planned(), away), [&](const Duty& duty) {
         return common_times({{duty.start, duty.end}}, schedule.times_away(duty.person));
       });
 }

@@ -1,6 +1,7 @@
 #include "slack/domain/oncall/names.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/json/json_reader.h"
@@ -36,7 +37,7 @@ std::string section_of(std::string_view family) {
 }
 
 std::string history_keys_of(std::string_view family) {
-  return std::string(kNameHistoryKeys) + section_of(family) + '/';
+  return crdt::concat(kNameHistoryKeys, section_of(family), "/");
 }
 
 NameHistory history_of(users::SharedReader& reader, std::string_view family,
@@ -47,10 +48,21 @@ NameHistory history_of(users::SharedReader& reader, std::string_view family,
   return history ? *history : NameHistory();
 }
 
+std::vector<std::string> entries_naming(users::SharedReader& reader, std::string_view family,
+                                        std::set<std::string> names) {
+  for (std::set<std::string> added = names; !added.empty();) {
+    for (const std::string& history : reader.naming(kNameHistoryKeys, std::exchange(added, {}))) {
+      const std::string former = history.substr(history.find('/') + 1);
+      if (names.insert(former).second) added.insert(former);
+    }
+  }
+  return reader.naming(family, names);
+}
+
 std::string present_name(users::SharedReader& reader, std::string_view family, std::string name) {
-  for (int hop = 0; hop < kNameHopsMax; ++hop) {
+  for (int hop = 0; hop < kNameHopsMax && !reader.has(family, name); ++hop) {
     std::string next = history_of(reader, family, name).now;
-    if (next.empty() || reader.has(family, name)) break;
+    if (next.empty()) break;
     name = std::move(next);
   }
   return name;

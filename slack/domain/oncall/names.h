@@ -6,6 +6,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,6 +46,10 @@ struct NameHistory {
 [[nodiscard]] std::string history_keys_of(std::string_view family);
 [[nodiscard]] NameHistory history_of(users::SharedReader& reader, std::string_view family,
                                      const std::string& name);
+// Like SharedReader::naming(), but it also finds the entries that use a former name.
+[[nodiscard]] std::vector<std::string> entries_naming(users::SharedReader& reader,
+                                                      std::string_view family,
+                                                      std::set<std::string> names);
 
 // Both return `name` unless it is a former name.
 [[nodiscard]] std::string present_name(users::SharedReader& reader, std::string_view family,

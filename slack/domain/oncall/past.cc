@@ -11,6 +11,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/oncall/duties.h"
 #include "slack/domain/people/decoded_entries.h"
+#include "slack/runtime/derived/derived.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::oncall {
@@ -50,6 +51,16 @@ RecordedPast read_past(const crdt::Document& document) {
     past[std::string(path)] = unpack<RecordedPeriod>(furthest->value);
   });
   return past;
+}
+
+// Has "" too, if there is any past.
+std::vector<std::string> people_in_past(const crdt::Document& document) {
+  std::vector<std::string> people;
+  for (const auto& [path, period] : read_past(document)) {
+    people.emplace_back();
+    people.append_range(period.people);
+  }
+  return people;
 }
 
 std::shared_ptr<const RecordedPast> stored_past(OnCallSetup& setup, const std::string& name) {
@@ -117,14 +128,17 @@ void add_past(OnCallSetup& setup, const std::string& name, Schedule& schedule) {
 }
 
 std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::string& user) {
-  std::set<std::string> ids;
-  if (!user.empty()) ids = setup.people().ids_of(user);
+  const auto ids = user.empty() ? std::set{user} : setup.people().ids_of(user);
+  std::set<std::string> candidates;
+  for (const std::string& id : ids) {
+    candidates.merge(
+        names_with<documents::kSchedule.prefix, &people_in_past>(*setup.peer().documents, id));
+  }
   const auto is_wanted = [&](const RecordedPeriod& period) {
     return user.empty() || std::ranges::find_first_of(ids, period.people) != ids.end();
   };
   std::vector<std::string> names;
-  for (const std::string& key : setup.peer().document_keys(documents::kSchedule.prefix)) {
-    const std::string first(documents::kSchedule.name_in(key));
+  for (const std::string& first : candidates) {
     const auto past = stored_past(setup, first);
     if (std::ranges::any_of(std::views::values(*past), is_wanted))
       names.push_back(present_name(setup.reader(), kScheduleKeys, first));

@@ -23,7 +23,7 @@ inline constexpr int kPastPeriodsKept = 14;  // Besides the present one. That is
 // schedule.
 void add_past(OnCallSetup& setup, const std::string& name, Schedule& schedule);
 // Returns the schedules that have a record, including deleted ones. If `user` is given, it returns
-// only those whose record has that person.
+// only those whose record has that person. REQUIRES PeerView::documents.
 [[nodiscard]] std::vector<std::string> schedules_with_past(OnCallSetup& setup,
                                                            const std::string& user = "");
 

@@ -13,11 +13,11 @@
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/domain/people/decoded_entries.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/token_service.h"
-#include "slack/runtime/hooks/stored_settings.h"
 
 namespace slack::oncall {
 namespace {
@@ -100,12 +100,10 @@ void for_each_use(const EntryId& entry, nlohmann::json& value,
   }
 }
 
-// Previews parse a stored entry only once.
 std::shared_ptr<const std::vector<Reference>> kept_references_in(users::SharedReader& reader,
                                                                  const EntryId& entry) {
-  const auto parse = [&] { return references_in(reader, entry); };
-  if (reader.is_preview()) return derived_from(*reader.preview(), entry.key(), parse);
-  return std::make_shared<const std::vector<Reference>>(parse());
+  return users::derived_from(reader, entry.family, entry.name,
+                             [&] { return references_in(reader, entry); });
 }
 
 // `entry` is a playbook or the alert rules, which give work to the people whom they name.
@@ -224,11 +222,10 @@ void for_each_reference(const EntryId& entry, nlohmann::json& value,
   });
 }
 
-std::vector<Reference> all_references(users::SharedReader& reader,
-                                      const std::set<std::string_view>& except) {
+std::vector<Reference> all_references(users::SharedReader& reader) {
   std::vector<Reference> all;
   work::Steps steps;
-  visit_references(steps, reader, [&](const Reference& one) { all.push_back(one); }, except);
+  visit_references(steps, reader, [&](const Reference& one) { all.push_back(one); });
   steps.run_all();
   return all;
 }
@@ -241,17 +238,33 @@ std::vector<Reference> references_in(users::SharedReader& reader, const EntryId&
   return found;
 }
 
-void visit_references(work::Steps& steps, users::SharedReader& reader,
-                      const std::function<void(const Reference&)>& visit,
-                      const std::set<std::string_view>& except) {
+std::set<EntryId> users_of(users::SharedReader& reader, const EntryId& entry) {
+  std::set<EntryId> found;
+  const auto leads_there = [&](const Reference& one) {
+    return one.resolve(reader).value_or(one.named()) == entry;
+  };
   std::set<std::string_view> families;
   for (const ReferenceKind& kind : kReferenceKinds) {
-    if (except.contains(kind.to) || !families.insert(kind.from).second) continue;
-    const auto visit_entry = [&reader, visit, except, family = kind.from](const std::string& name) {
+    if (!families.insert(kind.from).second) continue;
+    for (std::string& name : kind.from.ends_with('/')
+                                 ? entries_naming(reader, kind.from, {entry.name})
+                                 : std::vector<std::string>{""}) {
+      EntryId user{kind.from, std::move(name)};
+      if (std::ranges::any_of(*kept_references_in(reader, user), leads_there))
+        found.insert(std::move(user));
+    }
+  }
+  return found;
+}
+
+void visit_references(work::Steps& steps, users::SharedReader& reader,
+                      const std::function<void(const Reference&)>& visit) {
+  std::set<std::string_view> families;
+  for (const ReferenceKind& kind : kReferenceKinds) {
+    if (!families.insert(kind.from).second) continue;
+    const auto visit_entry = [&reader, visit, family = kind.from](const std::string& name) {
       const auto found = kept_references_in(reader, {family, name});
-      for (const Reference& one : *found) {
-        if (!except.contains(one.kind->to)) visit(one);
-      }
+      for (const Reference& one : *found) visit(one);
     };
     if (kind.from.ends_with('/')) {
       reader.visit_concerned(steps, kind.from, visit_entry);
@@ -357,7 +370,7 @@ void review_references(work::Steps& steps, users::SharedReader& reader, Findings
   });
   steps.then([&] { review_mailbox_namesake(reader, findings); });
   steps.then([&] { review_leavers_in(reader, {kRulesKey}, findings); });
-  reader.visit_names(steps, kPlaybookKeyPrefix, [&](const std::string& name) {
+  reader.visit_concerned(steps, kPlaybookKeyPrefix, [&](const std::string& name) {
     review_leavers_in(reader, {kPlaybookKeyPrefix, name}, findings);
   });
   if (reader.is_preview()) return;

@@ -61,17 +61,16 @@ struct Reference {
 // Visits the references in an entry's value, each with the JSON value that has its name.
 void for_each_reference(const EntryId& entry, nlohmann::json& value,
                         const std::function<void(Reference, nlohmann::json&)>& visit);
-// Leaves out those of the entries that a change does not concern, and those to the families in
-// `except`. It does not read the entries that can have no others.
-[[nodiscard]] std::vector<Reference> all_references(users::SharedReader& reader,
-                                                    const std::set<std::string_view>& except = {});
+// Leaves out those of the entries that a change does not concern.
+[[nodiscard]] std::vector<Reference> all_references(users::SharedReader& reader);
 // Returns the references in the entry.
 [[nodiscard]] std::vector<Reference> references_in(users::SharedReader& reader,
                                                    const EntryId& entry);
+// Returns the entries of all families that have a reference to the entry.
+[[nodiscard]] std::set<EntryId> users_of(users::SharedReader& reader, const EntryId& entry);
 // all_references(), with a step for each entry.
 void visit_references(work::Steps& steps, users::SharedReader& reader,
-                      const std::function<void(const Reference&)>& visit,
-                      const std::set<std::string_view>& except = {});
+                      const std::function<void(const Reference&)>& visit);
 // OnCallSetup::named_people(), with a step for each entry.
 void add_named_people(work::Steps& steps, OnCallSetup& setup, std::set<std::string>& named);
 

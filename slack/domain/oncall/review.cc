@@ -402,14 +402,6 @@ class OnCallReview {
 
 }  // namespace
 
-Findings review(OnCallSetup& setup) {
-  Findings findings;
-  work::Steps steps;
-  review(steps, setup, findings);
-  steps.run_all();
-  return findings;
-}
-
 void review(work::Steps& steps, OnCallSetup& setup, Findings& findings) {
   const auto state = std::make_shared<OnCallReview>(setup, findings);
   state->review_entries(steps);

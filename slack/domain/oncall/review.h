@@ -12,8 +12,7 @@ namespace slack::oncall {
 
 inline constexpr std::chrono::days kGapNotice{14};
 
-[[nodiscard]] Findings review(OnCallSetup& setup);
-// The same in steps, which append to `findings`. The arguments must outlive them.
+// The steps append to `findings`. The arguments must outlive them.
 void review(work::Steps& steps, OnCallSetup& setup, Findings& findings);
 
 // Stores how this peer reads the zone's rules, for review() to compare with the other peers. Call

@@ -194,9 +194,7 @@ std::optional<Service> OnCallSetup::service(const std::string& name) {
 }
 
 Safeguards OnCallSetup::safeguards() {
-  const auto safeguards =
-      parse_stored(config_value(*read(config_key_of(kSafeguardsKey, ""))), read_safeguards);
-  return safeguards ? *safeguards : Safeguards();
+  return users::stored_entry<&read_safeguards>(reader(), kSafeguardsKey, "").value_or(Safeguards());
 }
 
 std::optional<Policy> OnCallSetup::policy_or_schedule(const std::string& name) {
@@ -214,21 +212,16 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
 }
 
 bool OnCallSetup::has_backup(const std::string& schedule) {
-  if (!backed_schedules_) {
-    backed_schedules_.emplace();
-    for (const std::string& name : names(kPolicyKeys)) {
-      // Few entries need to be parsed.
-      if (!reader().value(kPolicyKeys, name).contains("\"next\"")) continue;
-      const Policy policy = entry<&read_policy>(kPolicyKeys, name).value_or(Policy());
-      for (const PolicyStep& step : policy.steps) {
-        for (const std::string& one : step.schedules) {
-          if (one.ends_with(kNextInRotation))
-            backed_schedules_->insert(present_name(reader(), kScheduleKeys, without_next(one)));
-        }
+  for (const std::string& name : entries_naming(reader(), kPolicyKeys, {schedule})) {
+    for (const PolicyStep& step : entry<&read_policy>(kPolicyKeys, name).value_or(Policy()).steps) {
+      for (const std::string& one : step.schedules) {
+        if (one.ends_with(kNextInRotation) &&
+            present_name(reader(), kScheduleKeys, without_next(one)) == schedule)
+          return true;
       }
     }
   }
-  return backed_schedules_->contains(schedule);
+  return false;
 }
 
 bool OnCallSetup::has_step_for(const std::string& target, const std::string& schedule) {

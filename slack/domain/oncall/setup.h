@@ -193,7 +193,6 @@ class OnCallSetup {
   std::map<std::string, std::vector<Contact>> contacts_;
   std::map<std::string, std::optional<crdt::WallTime>> deactivations_;
   std::map<std::string, std::set<std::string>> first_to_notify_;  // By target.
-  std::optional<std::set<std::string>> backed_schedules_;
   std::optional<std::set<std::string>> providers_in_files_;
   crdt::WallTime next_handoff_ = crdt::WallTime::max();
 };

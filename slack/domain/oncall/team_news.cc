@@ -65,11 +65,7 @@ std::set<std::string> people_to_tell(OnCallSetup& setup, const TeamNews& news) {
   for (const std::string& name : news.teams) {
     Team team = Teams(setup).find(name).value_or(Team());
     people.merge(std::ranges::any_of(team.managers, takes_notices) ? team.managers : team.members);
-    if (!name.empty()) continue;
-    for (const std::string& entry : setup.names(kPeopleKeys)) {
-      const std::string user = setup.people().id_of(entry);
-      if (setup.people().profile(user).is_operator) people.insert(user);
-    }
+    if (name.empty()) people.insert_range(setup.people().operator_ids());
   }
   people.erase(news.by);
   return people;

@@ -10,6 +10,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/entries/values.h"
+#include "slack/domain/people/decoded_entries.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
@@ -19,6 +20,10 @@ constexpr std::size_t kTeamMembersMax = 400;  // They fit into one value.
 
 std::string owner_in(const nlohmann::json& value) {
   return to_lower(trim(string_at(value, "team")));
+}
+
+std::string parse_owner(const std::string& entry) {
+  return owner_in(parse_json(entry).value_or(nullptr));
 }
 
 // A person's other keys would let the manager sign in as them, or take their pages.
@@ -81,28 +86,35 @@ Team read_team(const ValueReader& root) {
 }
 
 std::optional<Team> Teams::find(const std::string& name) {
-  const std::string text =
-      setup_.reader().value(kTeamKeys, present_name(setup_.reader(), kTeamKeys, name));
-  auto team = parse_stored(text, read_team);
-  if (text == "null" || !team) return std::nullopt;
+  users::SharedReader& reader = setup_.reader();
+  const std::string present = present_name(reader, kTeamKeys, name);
+  auto team = users::stored_entry<&read_team>(reader, kTeamKeys, present);
+  if (!team || !reader.has(kTeamKeys, present)) return std::nullopt;
   for (std::set<std::string>* people : {&team->members, &team->managers}) {
     for (const std::string& user : std::exchange(*people, {}))
       people->insert(setup_.people().id_of(user));
   }
-  return *std::move(team);
+  return team;
 }
 
 std::string Teams::owner_of(std::string_view family, const std::string& name) {
   users::SharedReader& reader = setup_.reader();
-  return present_name(reader, kTeamKeys,
-                      owner_in(reader.json(family, present_name(reader, family, name))));
+  return present_name(
+      reader, kTeamKeys,
+      *users::parsed_value<&parse_owner>(reader, family, present_name(reader, family, name)));
+}
+
+std::vector<std::string> Teams::entries_of(const std::string& team, std::string_view family) {
+  std::vector<std::string> names =
+      team.empty() ? setup_.names(family) : entries_naming(setup_.reader(), family, {team});
+  std::erase_if(names, [&](const std::string& name) { return owner_of(family, name) != team; });
+  return names;
 }
 
 std::set<std::string> Teams::owned_by(const std::string& team) {
   std::set<std::string> owned;
   for (const std::string_view family : kOwnedKeys) {
-    for (const std::string& name : setup_.names(family)) {
-      if (owner_of(family, name) != team) continue;
+    for (const std::string& name : entries_of(team, family)) {
       owned.insert(name);
       for (const std::string& former : history_of(setup_.reader(), family, name).was)
         owned.insert(former);
@@ -114,10 +126,9 @@ std::set<std::string> Teams::owned_by(const std::string& team) {
 std::set<std::string> Teams::targets_of(const std::string& team) {
   for (const std::string_view family : {kServiceKeys, kPolicyKeys, kScheduleKeys}) {
     std::set<std::string> targets;
-    for (const std::string& name : setup_.names(family)) {
-      if (owner_of(family, name) == team)
-        targets.insert(family == kServiceKeys ? setup_.service(name).value_or(Service()).policy
-                                              : name);
+    for (const std::string& name : entries_of(team, family)) {
+      targets.insert(family == kServiceKeys ? setup_.service(name).value_or(Service()).policy
+                                            : name);
     }
     targets.erase("");
     if (!targets.empty()) return targets;
@@ -125,15 +136,11 @@ std::set<std::string> Teams::targets_of(const std::string& team) {
   return find(team).value_or(Team()).members;
 }
 
-// Looks up the members only of a team that has one of the person's ids.
 std::set<std::string> Teams::naming(const std::string& user, std::set<std::string> Team::* list) {
-  const std::set<std::string> ids = setup_.people().ids_of(user);
   std::set<std::string> names;
-  for (const std::string& name : setup_.names(kTeamKeys)) {
-    const auto stored = parse_stored(setup_.reader().value(kTeamKeys, name), read_team);
-    if (stored && std::ranges::find_first_of(ids, stored->members) != ids.end() &&
-        (find(name).value_or(Team()).*list).contains(user))
-      names.insert(name);
+  for (const std::string& name :
+       setup_.reader().naming(kTeamKeys, setup_.people().words_for(user))) {
+    if ((find(name).value_or(Team()).*list).contains(user)) names.insert(name);
   }
   return names;
 }
@@ -156,11 +163,21 @@ crdt::Result<void> admit_profiles(const ApplyPreview& preview) {
   const nlohmann::json& listed = child(preview.file, "people");
   if (listed.empty()) return {};
   OnCallSetup setup(preview);
+  const auto profile_of = [&](const std::string& name) -> const users::Profile& {
+    return setup.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
+  };
+  std::set<std::string> names;  // Of those people, and of all who may share something with them.
+  for (const auto& item : listed.items()) {
+    const users::Profile& profile = profile_of(item.key());
+    names.insert({item.key(), profile.slack});
+    names.insert_range(
+        setup.reader().naming(kPeopleKeys, {item.key(), profile.slack, profile.email}));
+  }
   std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
-  for (const std::string& name : setup.names(kPeopleKeys)) {
+  for (const std::string& name : names) {
+    if (!setup.reader().has(kPeopleKeys, name)) continue;
     const std::string path = "$.people." + name;
-    const users::Profile& profile =
-        setup.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
+    const users::Profile& profile = profile_of(name);
     for (const std::string& key :
          {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
       const auto [owner, added] = owners.try_emplace(key, name);

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/caller.h"
@@ -49,6 +50,8 @@ class Teams {
                               const std::string& name);
 
  private:
+  [[nodiscard]] std::vector<std::string> entries_of(const std::string& team,
+                                                    std::string_view family);
   [[nodiscard]] std::set<std::string> naming(const std::string& user,
                                              std::set<std::string> Team::* list);
 

@@ -7,15 +7,17 @@
 
 namespace slack::oncall {
 
-KnownNames known_names(users::SharedReader& reader, std::string_view family) {
-  KnownNames known;
-  for (const std::string& key : reader.names(family))
-    known.push_back({key, display_name(reader, family, key)});
-  for (const std::string& former : reader.names(history_keys_of(family))) {
-    std::string key = present_name(reader, family, former);
-    if (key != former && reader.has(family, key)) known.push_back({std::move(key), former});
-  }
-  return known;
+const KnownNames& known_names(users::SharedReader& reader, std::string_view family) {
+  return reader.kept_names(family, [&] {
+    KnownNames known;
+    for (const std::string& key : reader.names(family))
+      known.push_back({key, display_name(reader, family, key)});
+    for (const std::string& former : reader.names(history_keys_of(family))) {
+      std::string key = present_name(reader, family, former);
+      if (key != former && reader.has(family, key)) known.push_back({std::move(key), former});
+    }
+    return known;
+  });
 }
 
 crdt::Result<std::string> entry_key(users::SharedReader& reader,

@@ -15,7 +15,7 @@ namespace slack::oncall {
 inline constexpr std::array kPageableKeys{kServiceKeys, kPolicyKeys, kScheduleKeys, kTeamKeys};
 
 // A renamed entry also stands under each of its former keys.
-[[nodiscard]] KnownNames known_names(users::SharedReader& reader, std::string_view family);
+[[nodiscard]] const KnownNames& known_names(users::SharedReader& reader, std::string_view family);
 
 // Returns the key in the first family that has an entry with this shown name, unless the text is
 // itself a key or a former key. Otherwise returns the text in lower case. Fails if several entries

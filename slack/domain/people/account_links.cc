@@ -1,15 +1,30 @@
 #include "slack/domain/people/account_links.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/derived/derived.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/feature/sign_in.h"
 
 namespace slack::users {
+namespace {
+
+std::vector<std::string> mail_hashes_in(const crdt::Document& directory) {
+  return {account_in(read_person_entries(directory)).mail_hash};
+}
+
+std::vector<std::string> mail_hashes_of_entry(const crdt::Document& config) {
+  return {
+      hash_of_mail(trim(string_at(parse_json(config_value(config)).value_or(nullptr), "email")))};
+}
+
+}  // namespace
 
 work::Prefixes AccountLinks::follows() const { return {kPeopleEntries, documents::kPerson.prefix}; }
 
@@ -31,17 +46,14 @@ void AccountLinks::entry_changed(const std::string& name) {
   if (is_handle(name)) changed_entries_.insert(name);
 }
 
-AccountLinks::Accounts AccountLinks::read_accounts() const {
-  Accounts accounts;
-  for (const std::string& key : context_.document_keys(documents::kPerson.prefix, {}, SIZE_MAX)) {
-    const std::string user(documents::kPerson.name_in(key));
+std::set<std::string> AccountLinks::accounts_with(const std::string& mail_hash) const {
+  auto users = names_with<documents::kPerson.prefix, &mail_hashes_in>(context_, mail_hash);
+  std::erase_if(users, [&](const std::string& user) {
     const Person account = account_in(find_person_entries(context_, user));
-    if (!account.mail_hash.empty() && account.account_status != AccountStatus::kDeactivated &&
-        account.is_at_home()) {
-      accounts[account.mail_hash].insert(user);
-    }
-  }
-  return accounts;
+    return account.mail_hash != mail_hash || !account.is_at_home() ||
+           account.account_status == AccountStatus::kDeactivated;
+  });
+  return users;
 }
 
 void AccountLinks::store(const std::string& id, const std::string& link) {
@@ -55,16 +67,13 @@ void AccountLinks::store(const std::string& id, const std::string& link) {
 void AccountLinks::update() {
   if (changed_entries_.empty() && changed_accounts_.empty()) return;
   PeopleList people(context_);
-  std::set<std::string> hashes;
-  for (const std::string& user : std::exchange(changed_accounts_, {}))
-    hashes.insert(account_in(find_person_entries(context_, user)).mail_hash);
-  hashes.erase("");
-  for (const std::string& name :
-       hashes.empty() ? std::vector<std::string>() : people.reader().names(kPeopleKeys)) {
-    if (hashes.contains(hash_of_mail(people.profile(people.id_of(name)).email)))
+  for (const std::string& user : std::exchange(changed_accounts_, {})) {
+    const std::string hash = account_in(find_person_entries(context_, user)).mail_hash;
+    if (hash.empty()) continue;
+    for (const std::string& name :
+         names_with<kPeopleEntries, &mail_hashes_of_entry>(context_, hash))
       entry_changed(name);
   }
-  std::optional<Accounts> accounts;
   for (const std::string& handle : std::exchange(changed_entries_, {})) {
     const std::string local = PersonId::of_handle(handle);
     const Profile& profile = people.profile(local);
@@ -82,8 +91,7 @@ void AccountLinks::update() {
     if (hash.empty() || account_in(find_person_entries(context_, match)).mail_hash != hash)
       match.clear();
     if (!hash.empty()) {
-      if (!accounts) accounts = read_accounts();
-      if (const auto& found = (*accounts)[hash]; found.size() == 1) match = *found.begin();
+      if (const auto found = accounts_with(hash); found.size() == 1) match = *found.begin();
     }
     const std::string& account = profile.slack.empty() ? match : profile.slack;
     if (!account.empty()) store(account, handle);

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,12 +24,11 @@ class AccountLinks final : public work::Worker {
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const override { return std::nullopt; }
 
  private:
-  using Accounts = std::map<std::string, std::set<std::string>>;  // By hash_of_mail().
-
   // `name` is that of an entry in `people`.
   void entry_changed(const std::string& name);
   void update();
-  [[nodiscard]] Accounts read_accounts() const;
+  // Returns the active Slack accounts with this hash_of_mail().
+  [[nodiscard]] std::set<std::string> accounts_with(const std::string& mail_hash) const;
   void store(const std::string& id, const std::string& link);
 
   FeatureContext& context_;

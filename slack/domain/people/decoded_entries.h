@@ -5,11 +5,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 
-#include "slack/base/ids/slack_id.h"
 #include "slack/domain/people/people_list.h"
-#include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/derived/decoded.h"
 #include "slack/runtime/feature/shared_config.h"
 #include "slack/runtime/hooks/stored_settings.h"
 
@@ -19,30 +19,32 @@ namespace slack::users {
 template <auto kDecode>
 [[nodiscard]] std::shared_ptr<const DecodedBy<kDecode>> decoded_document(SharedReader& reader,
                                                                          const std::string& key) {
-  if (FeatureContext* context = reader.peer().context) {
+  if (DocumentReader* documents = reader.peer().documents) {
     reader.note_read(key);
-    if (const auto known = decoded<kDecode>(*context, key)) return known.shared();
+    if (const auto known = decoded<kDecode>(*documents, key)) return known.shared();
   }
   return std::make_shared<const DecodedBy<kDecode>>(
       Decoder<kDecode>::decode(key, reader.document(key)));
 }
 
-template <auto kParse>
-[[nodiscard]] auto parse_config_value(const crdt::Document& document) {
-  return kParse(config_value(document));
+// Returns `derive()`, and keeps it. It must depend only on the entry's value, and on its key if it
+// is set.
+template <class Derive>
+[[nodiscard]] auto derived_from(SharedReader& reader, std::string_view family,
+                                const std::string& name, Derive derive) {
+  using Value = const std::invoke_result_t<Derive>;
+  const StoredSetting* stored = reader.stored(family, name);
+  if (stored == nullptr) return std::make_shared<Value>(derive());
+  if (stored->is_set()) return stored->derived(derive);
+  static const auto kUnset = std::make_shared<Value>(derive());
+  return kUnset;
 }
 
 // Returns what `kParse` makes of SharedReader::value().
 template <auto kParse>
 [[nodiscard]] auto parsed_value(SharedReader& reader, std::string_view family,
                                 const std::string& name) {
-  if (const ApplyPreview* preview = reader.preview()) {
-    return derived_from(*preview, std::string(family) + name,
-                        [&] { return kParse(reader.value(family, name)); });
-  }
-  if (family.ends_with('/') && !is_slack_id(name))
-    return std::make_shared<const DecodedBy<&parse_config_value<kParse>>>(kParse("null"));
-  return decoded_document<&parse_config_value<kParse>>(reader, config_key_of(family, name));
+  return derived_from(reader, family, name, [&] { return kParse(reader.value(family, name)); });
 }
 
 template <auto kRead>

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/hash64.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
@@ -13,6 +14,7 @@
 #include "slack/base/text/unicode.h"
 #include "slack/domain/people/decoded_entries.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -49,6 +51,10 @@ Profile parse_profile(const std::string& text) {
 std::string read_account_link(const crdt::Document& links) {
   const crdt::Leaf* link = links.winner(kAccountLinkPath);
   return link == nullptr ? "" : link->value;
+}
+
+std::vector<std::string> account_links_in(const crdt::Document& links) {
+  return {read_account_link(links)};
 }
 
 // Rewrites the people that the members with certain keys name.
@@ -111,11 +117,17 @@ PeerView view_of(FeatureContext& context) {
       [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); },
       {},
       [&context] { return context.peer_names(); },
+      &context,
       &context};
 }
 
+std::uint64_t generation_of_people(DocumentReader& store) {
+  return derived<SettingsCopy>(store).generation + generation_of<documents::kPerson.prefix>(store) +
+         generation_of<documents::kAccount.prefix>(store);
+}
+
 std::string config_key_of(std::string_view family, std::string_view name) {
-  return documents::kShared.key().append(family).append(name);
+  return crdt::concat(documents::kShared.prefix, family, name);
 }
 
 void SharedReader::note_read(std::string_view key) { keys_read_.push_back(crdt::hash64(key)); }
@@ -127,10 +139,41 @@ crdt::Document SharedReader::document(const std::string& key) {
   return document ? *std::move(document) : crdt::Document();
 }
 
+const SettingsCopy* SharedReader::copy() const {
+  return peer_.documents == nullptr ? nullptr : &derived<SettingsCopy>(*peer_.documents);
+}
+
+const StoredSetting* SharedReader::stored(std::string_view family, const std::string& name) {
+  static const StoredSetting kUnset;
+  key_.assign(documents::kShared.prefix).append(family).append(name);
+  const std::string_view key = documents::kShared.name_in(key_);
+  const SettingsCopy* known = copy();
+  if (preview_ != nullptr && (known == nullptr || preview_->stored != &known->settings ||
+                              preview_->values.contains(key))) {
+    if (const StoredSetting* unchanged = preview_->unchanged(key)) return unchanged;
+    const std::string_view text = preview_->value(key);
+    if (text == "null") return &kUnset;
+    std::shared_ptr<const StoredSetting>& planned = planned_[std::string(key)];
+    if (!planned || planned->text != text)
+      planned = std::make_shared<const StoredSetting>(std::string(text));
+    return planned.get();
+  }
+  if (known == nullptr || known->stale.contains(key_)) return nullptr;
+  note_read(key_);
+  const auto* found = known->by_key.find(key);
+  return found == nullptr ? &kUnset : *found;
+}
+
 std::string SharedReader::value(std::string_view family, const std::string& name) {
+  if (const StoredSetting* setting = stored(family, name)) return setting->text;
   if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
   if (family.ends_with('/') && !is_slack_id(name)) return "null";
-  return *decoded_document<&config_value>(*this, config_key_of(family, name));
+  return config_value(document(config_key_of(family, name)));
+}
+
+bool SharedReader::has(std::string_view family, const std::string& name) {
+  const StoredSetting* setting = stored(family, name);
+  return setting != nullptr ? setting->is_set() : value(family, name) != "null";
 }
 
 nlohmann::json SharedReader::json(std::string_view family, const std::string& name) {
@@ -141,10 +184,58 @@ std::vector<std::string> SharedReader::names(std::string_view family) {
   if (preview_ != nullptr) return preview_->names(family);
   std::vector<std::string> found;
   const std::string prefix = config_key_of(family, "");
+  if (const SettingsCopy* known = copy(); known != nullptr && known->stale.empty()) {
+    note_read(prefix);
+    for (auto at = known->settings.lower_bound(family);
+         at != known->settings.end() && at->first.starts_with(family); ++at) {
+      if (at->second.is_set()) found.push_back(at->first.substr(family.size()));
+    }
+    return found;
+  }
   for (const std::string& key : peer_.document_keys(prefix))
     found.push_back(key.substr(prefix.size()));
-  std::erase_if(found, [&](const std::string& name) { return value(family, name) == "null"; });
+  std::erase_if(found, [&](const std::string& name) { return !has(family, name); });
   return found;
+}
+
+std::vector<std::string> SharedReader::naming(std::string_view family,
+                                              const std::set<std::string>& words) {
+  const SettingsCopy* known = copy();
+  if (known == nullptr || !known->stale.empty() ||
+      (preview_ != nullptr && preview_->stored != &known->settings) ||
+      crdt::injected(crdt::Bug::kSettingsAreNotIndexed))
+    return names(family);
+  if (preview_ != nullptr && previewed_words_ == nullptr) {
+    previewed_words_ = std::make_shared<TermIndex>();
+    for (const auto& [key, text] : preview_->values) previewed_words_->set(key, words_in(text));
+  }
+  std::set<std::string> found;
+  for (const std::string& word : words) {
+    const std::uint64_t hash = keys_read_.emplace_back(word_hash(word));
+    known->words.find(hash, family, found);
+    if (previewed_words_ != nullptr) previewed_words_->find(hash, family, found);
+  }
+  std::erase_if(found, [&](const std::string& name) { return !has(family, name); });
+  return {found.begin(), found.end()};
+}
+
+const KnownNames& SharedReader::kept_names(std::string_view family,
+                                           const std::function<KnownNames()>& read) {
+  struct NamesInForce {
+    std::uint64_t generation = 0;
+    std::map<std::string, KnownNames, std::less<>> by_family;
+  };
+  const SettingsCopy* known = copy();
+  if (preview_ != nullptr || known == nullptr || !known->stale.empty() ||
+      crdt::injected(crdt::Bug::kSettingsAreNotIndexed))
+    return own_names_[std::string(family)] = read();
+  DocumentReader& store = *peer_.documents;
+  auto& kept = store.decoded_values().lasting<NamesInForce>();
+  const std::uint64_t generation = generation_of_people(store);
+  if (std::exchange(kept.generation, generation) != generation) kept.by_family.clear();
+  const auto found = kept.by_family.find(family);
+  return found != kept.by_family.end() ? found->second
+                                       : kept.by_family[std::string(family)] = read();
 }
 
 bool SharedReader::is_concerned(std::string_view family, const std::string& name) const {
@@ -164,25 +255,18 @@ std::vector<std::string> SharedReader::concerned_names(std::string_view family) 
 
 void SharedReader::visit_names(work::Steps& steps, std::string_view family,
                                const VisitName& visit) {
-  if (is_preview()) return steps.for_each([this, family] { return names(family); }, visit);
-  const std::string prefix = config_key_of(family, "");
-  steps.for_each([this, prefix] { return peer_.document_keys(prefix); },
-                 [this, family, prefix, visit](const std::string& key) {
-                   const std::string name = key.substr(prefix.size());
-                   if (has(family, name)) visit(name);
-                 });
+  steps.for_each([this, family] { return names(family); }, visit);
 }
 
 void SharedReader::visit_concerned(work::Steps& steps, std::string_view family,
                                    const VisitName& visit) {
-  if (!is_preview()) return visit_names(steps, family, visit);
   steps.for_each([this, family] { return concerned_names(family); }, visit);
 }
 
 const Profile& PeopleList::entry(const std::string& name) {
   const auto [known, added] = entries_.try_emplace(name);
-  if (!added) return known->second;
-  return known->second = *parsed_value<&parse_profile>(reader_, kPeopleKeys, name);
+  if (added) known->second = parsed_value<&parse_profile>(reader_, kPeopleKeys, name);
+  return *known->second;
 }
 
 std::string PeopleList::link_of(const std::string& id) {
@@ -209,8 +293,8 @@ std::string PeopleList::entry_of(const std::string& id) {
   if (who.is_local()) return std::string(who.name());
   if (!who.is_slack_user() || entry(id).is_listed) return id;
   // An apply has not written the links of its new entries yet.
-  if (reader_.is_preview() && !std::exchange(has_all_handles_, true)) {
-    for (const std::string& name : reader_.names(kPeopleKeys)) std::ignore = id_of(name);
+  if (reader_.is_preview() && !handles_.contains(id)) {
+    for (const std::string& name : reader_.naming(kPeopleKeys, {id})) std::ignore = id_of(name);
   }
   if (const auto known = handles_.find(id); known != handles_.end()) return known->second;
   const std::string handle = link_of(id);
@@ -227,11 +311,19 @@ std::set<std::string> PeopleList::ids_of(const std::string& name) {
   return {id, former_id_of(id)};
 }
 
+std::set<std::string> PeopleList::words_for(const std::string& user) {
+  std::set<std::string> words = ids_of(user);
+  const std::string id = id_of(user);
+  if (!PersonId(id).is_slack_user()) return words;
+  words.insert_range(reader_.naming(kPeopleKeys, {id}));
+  if (DocumentReader* store = reader_.peer().documents)
+    words.merge(names_with<documents::kAccount.prefix, &account_links_in>(*store, id));
+  return words;
+}
+
 std::vector<std::string> PeopleList::operator_ids() {
   std::vector<std::string> ids;
-  for (const std::string& name : reader_.names(kPeopleKeys)) {
-    // Few entries need to be parsed.
-    if (!reader_.value(kPeopleKeys, name).contains("\"operator\"")) continue;
+  for (const std::string& name : reader_.naming(kPeopleKeys, {"operator"})) {
     std::string id = id_of(name);
     if (profile(id).is_operator) ids.push_back(std::move(id));
   }
@@ -251,22 +343,21 @@ std::string PeopleList::name_of(const std::string& id) {
 }
 
 std::vector<std::string> PeopleList::entries_with(std::string_view address) {
-  if (!std::exchange(has_addresses_, true)) {
-    for (const std::string& name : reader_.names(kPeopleKeys)) {
-      if (!entry(name).email.empty()) own_addresses_.emplace(to_lower(entry(name).email), name);
-      const nlohmann::json stored = reader_.json(kPeopleKeys, name);
-      for (const nlohmann::json& contact : child(stored, "contacts"))
-        contact_addresses_.emplace(to_lower(trim(string_at(contact, "email"))), name);
+  if (address.empty()) return {};
+  std::vector<std::string> owners;
+  std::vector<std::string> others;
+  for (std::string& name : reader_.naming(kPeopleKeys, {std::string(address)})) {
+    const auto has_address = [&](const nlohmann::json& contact) {
+      return equal_ignoring_case(trim(string_at(contact, "email")), address);
+    };
+    if (equal_ignoring_case(entry(name).email, address)) {
+      owners.push_back(std::move(name));
+    } else if (std::ranges::any_of(child(reader_.json(kPeopleKeys, name), "contacts"),
+                                   has_address)) {
+      others.push_back(std::move(name));
     }
   }
-  std::vector<std::string> found;
-  for (const Addresses* addresses : {&own_addresses_, &contact_addresses_}) {
-    if (!found.empty() || address.empty()) break;
-    for (auto [at, end] = addresses->equal_range(to_lower(address)); at != end; ++at) {
-      if (!std::ranges::contains(found, at->second)) found.push_back(at->second);
-    }
-  }
-  return found;
+  return owners.empty() ? others : owners;
 }
 
 std::string PeopleList::id_named(const std::string& name) {
@@ -312,13 +403,15 @@ crdt::Result<std::string> PeopleList::find_by_key(std::string_view typed) {
   return owners.empty() ? "" : id_of(owners.front());
 }
 
-KnownNames PeopleList::known_names() {
-  KnownNames known;
-  for (const std::string& name : reader_.names(kPeopleKeys)) {
-    const std::string shown = name_of(id_of(name));
-    known.push_back({name, shown.empty() ? name : shown});
-  }
-  return known;
+const KnownNames& PeopleList::known_names() {
+  return reader_.kept_names(kPeopleKeys, [&] {
+    KnownNames known;
+    for (const std::string& name : reader_.names(kPeopleKeys)) {
+      const std::string shown = name_of(id_of(name));
+      known.push_back({name, shown.empty() ? name : shown});
+    }
+    return known;
+  });
 }
 
 crdt::Result<std::string> PeopleList::find_by_name(std::string_view typed, NameMatch match) {

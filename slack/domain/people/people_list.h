@@ -8,7 +8,9 @@
 // id has its handle. That of a local id has the Slack account with the same e-mail address.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
@@ -21,6 +23,11 @@
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/hooks/hooks.h"
 #include "slack/runtime/work/steps.h"
+
+namespace slack {
+class TermIndex;
+struct SettingsCopy;
+}  // namespace slack
 
 namespace slack::users {
 
@@ -52,7 +59,8 @@ class SharedReader {
   [[nodiscard]] bool is_preview() const { return preview_ != nullptr; }
   [[nodiscard]] bool incomplete() const { return incomplete_; }
 
-  // The crdt::hash64() of the key of each document that has been asked for, with repeats.
+  // The crdt::hash64() of the key of each document that has been asked for, and the word_hash() of
+  // each word that has been looked for, with repeats.
   [[nodiscard]] const std::vector<std::uint64_t>& keys_read() const { return keys_read_; }
   // For a document that is read through peer().
   void note_read(std::string_view key);
@@ -61,11 +69,19 @@ class SharedReader {
   // Returns JSON text, which is "null" if the key is not set. A single key has an empty `name`.
   [[nodiscard]] std::string value(std::string_view family, const std::string& name);
   [[nodiscard]] nlohmann::json json(std::string_view family, const std::string& name);
-  [[nodiscard]] bool has(std::string_view family, const std::string& name) {
-    return value(family, name) != "null";
-  }
+  [[nodiscard]] bool has(std::string_view family, const std::string& name);
+  // Returns null if the value is neither a preview's nor in the peer's SettingsCopy.
+  [[nodiscard]] const StoredSetting* stored(std::string_view family, const std::string& name);
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family);
+  // Returns those of names() that may have one of the words. See words_in(). The caller must check
+  // each. A preview's values must not change between two calls.
+  [[nodiscard]] std::vector<std::string> naming(std::string_view family,
+                                                const std::set<std::string>& words);
+  // Returns the result of `read` for the family. Outside a preview, it is kept for all readers and
+  // valid until a setting or a person changes.
+  [[nodiscard]] const KnownNames& kept_names(std::string_view family,
+                                             const std::function<KnownNames()>& read);
   // Both are limited by ApplyPreview::concerned.
   [[nodiscard]] bool is_concerned(std::string_view family, const std::string& name) const;
   [[nodiscard]] std::vector<std::string> concerned_names(std::string_view family);
@@ -75,11 +91,22 @@ class SharedReader {
   void visit_concerned(work::Steps& steps, std::string_view family, const VisitName& visit);
 
  private:
+  // Returns null if the peer has none.
+  [[nodiscard]] const SettingsCopy* copy() const;
+
   PeerView peer_;
   const ApplyPreview* preview_ = nullptr;
   bool incomplete_ = false;
   std::vector<std::uint64_t> keys_read_;
+  std::string key_;  // A buffer.
+  // Both are of the values that a preview changes.
+  std::map<std::string, std::shared_ptr<const StoredSetting>> planned_;
+  std::shared_ptr<TermIndex> previewed_words_;
+  std::map<std::string, KnownNames> own_names_;  // By family.
 };
+
+// Changes with each setting, each entry in the directory of Slack users, and each account's link.
+[[nodiscard]] std::uint64_t generation_of_people(DocumentReader& store);
 
 [[nodiscard]] std::string config_key_of(std::string_view family, std::string_view name);
 
@@ -99,7 +126,10 @@ class PeopleList {
   [[nodiscard]] const Profile& profile(const std::string& id) { return entry(entry_of(id)); }
   // Also returns the id that the person had before they had a Slack account.
   [[nodiscard]] std::set<std::string> ids_of(const std::string& name);
-  // Returns that earlier id, or else `id` itself.
+  // Returns the words by which an entry can name the person, for SharedReader::naming(). After a
+  // merge, several handles can stand for one Slack account.
+  [[nodiscard]] std::set<std::string> words_for(const std::string& user);
+  // Returns the id from before the Slack account, or else `id` itself.
   [[nodiscard]] std::string former_id_of(const std::string& id);
   // Returns the entry's name or handle, or else the name in Slack. Empty if none is known.
   [[nodiscard]] std::string name_of(const std::string& id);
@@ -113,7 +143,7 @@ class PeopleList {
   // Takes only a name. Returns "" if nobody in `people` has it, and fails if several do.
   [[nodiscard]] crdt::Result<std::string> find_by_name(std::string_view typed, NameMatch match);
   // The entries of `people`.
-  [[nodiscard]] KnownNames known_names();
+  [[nodiscard]] const KnownNames& known_names();
   // Like find(), but it takes no name, and only those in `people`. Returns "" for anyone else.
   [[nodiscard]] std::string find_listed(std::string_view typed);
   // Returns the id of an entry with this name_of(), or "".
@@ -127,22 +157,16 @@ class PeopleList {
   [[nodiscard]] std::string link_of(const std::string& id);
 
  private:
-  using Addresses = std::multimap<std::string, std::string>;  // Entries by lower-case address.
-
   const Profile& entry(const std::string& name);
   [[nodiscard]] crdt::Error unknown(std::string_view typed);
   // Returns "" if the text is no known handle, address or id.
   [[nodiscard]] crdt::Result<std::string> find_by_key(std::string_view typed);
 
   SharedReader reader_;
-  std::map<std::string, Profile> entries_;
+  std::map<std::string, std::shared_ptr<const Profile>> entries_;
   std::map<std::string, std::string> handles_;  // By the Slack ids that id_of() has returned.
   std::set<std::string> unlinked_;              // Local ids for which id_of() has found no account.
   std::map<std::string, std::string> ids_by_name_;
-  bool has_all_handles_ = false;
-  bool has_addresses_ = false;
-  Addresses own_addresses_;
-  Addresses contact_addresses_;
 };
 
 // A name is completed only for a person. In a script, it could later come to mean someone else.

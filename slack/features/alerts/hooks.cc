@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
@@ -129,23 +130,31 @@ void review_close_after(const ApplyPreview& preview, const AlertConfig& config,
 }
 
 // Any of several sections can break a route.
-void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+void review_coverage(work::Steps& steps, const ApplyPreview& preview,
+                     std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
       std::array{"alerts", "heartbeats", "people", "playbooks", "policies", "safeguards",
                  "schedules", "services", "settings", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
-  oncall::OnCallSetup setup(preview);
-  const AlertConfig config = alert_config_of(preview);
-  for (const Finding& finding : review_routes(config, setup)) {
-    // The review of a change's mistakes has these two, with their places in the file.
-    if (finding.code == "unknown-severity" || finding.code == "high-severity-is-quiet") continue;
-    // That note concerns only a change that removes the fallback.
-    if (finding.code != "no-fallback" ||
-        !oncall::OnCallSetup(*preview.peer).safeguards().fallback.empty())
-      warnings.push_back(finding.message);
-  }
-  review_close_after(preview, config, setup, warnings);
+  struct Review {
+    oncall::OnCallSetup setup;
+    AlertConfig config;
+    Findings findings{};
+  };
+  const auto own = std::make_shared<Review>(oncall::OnCallSetup(preview), alert_config_of(preview));
+  review_routes(steps, own->config, own->setup, /*has_unrouted_alert=*/false, own->findings);
+  steps.then([own, &preview, &warnings] {
+    for (const Finding& finding : own->findings) {
+      // The review of a change's mistakes has these two, with their places in the file.
+      if (finding.code == "unknown-severity" || finding.code == "high-severity-is-quiet") continue;
+      // That note concerns only a change that removes the fallback.
+      if (finding.code != "no-fallback" ||
+          !oncall::OnCallSetup(*preview.peer).safeguards().fallback.empty())
+        warnings.push_back(finding.message);
+    }
+    review_close_after(preview, own->config, own->setup, warnings);
+  });
 }
 
 // Stored rules can have what `muster apply` refuses now.
@@ -261,7 +270,7 @@ Hooks alert_hooks() {
                            .validate = validate_rules,
                            .read = read_rules,
                            .section = "alerts",
-                           .review = review_rules,
+                           .review = in_one_step<&review_rules>,
                            .resolve = users::resolve_to_ids},
                           {.key = oncall::kServiceKeys,
                            .validate = validate_named<oncall::read_service>,
@@ -269,7 +278,7 @@ Hooks alert_hooks() {
                            .respell = oncall::respell_service,
                            .section = "services",
                            .count_max = kServicesMax,
-                           .review = review_services,
+                           .review = in_one_step<&review_services>,
                            .admit = admit_services,
                            .is_merged = true,
                            .authorize = oncall::authorize_manager},
@@ -283,7 +292,7 @@ Hooks alert_hooks() {
                            .read = read_mapping,
                            .section = "sources",
                            .count_max = kSourcesMax,
-                           .review = review_quieted_sources},
+                           .review = in_one_step<&review_quieted_sources>},
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,

@@ -38,7 +38,7 @@ work::Prefixes AlertRepairs::follows() const {
 }
 
 bool AlertRepairs::changed(const work::Change& change) {
-  const auto [key, row] = change;
+  const auto& [key, row, touch] = change;
   if (queue_.full()) return false;
   if (!documents::kIncident.has(key)) {
     if (!is_record_key(key) || index_record(std::string(key))) schedule(std::string(key), row);

@@ -81,7 +81,7 @@ class HistoryFeature final : public Feature, private work::Worker {
   }
 
   bool changed(const work::Change& change) override {
-    const auto [key, row] = change;
+    const auto& [key, row, touch] = change;
     if (alerts::is_record_key(key)) {
       index_->changed(alerts::alert_id(key), row);
     } else if (documents::kAlertHistory.has(key)) {

@@ -6,6 +6,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::history {
@@ -142,8 +143,8 @@ void FiringIndex::refresh(const std::string& alert) {
 // A store has no rows after an upgrade or a restore.
 void FiringIndex::back_fill() {
   const auto mark = context_.local_rows().get(kIndexCompleteRow);
-  is_complete_ = (mark && *mark) || scan_.done();
-  if (is_complete_ && !read("", 1).empty()) context_.local_rows().put(kIndexCompleteRow, "");
+  is_marked_ = mark && *mark;
+  is_complete_ = is_marked_ || scan_.done();
   if (is_complete_) return;
   for (const std::string& key : scan_.next(context_)) {
     if (alerts::is_record_key(key)) stale_.insert(alerts::alert_id(key));
@@ -191,6 +192,12 @@ crdt::Instant FiringIndex::tick() {
   for (std::size_t i = 0; i < kAlertsPerRefresh && !stale_.empty(); ++i)
     refresh(stale_.extract(stale_.begin()).value());
   if (stale_.empty()) stale_row_.reset();
+  // A store without alerts gets its mark with the first one.
+  if (is_complete_ && !is_marked_ &&
+      !context_.document_keys(documents::kAlertPrefix, {}, 1).empty()) {
+    context_.local_rows().put(kIndexCompleteRow, "");
+    is_marked_ = true;
+  }
   const bool is_busy = !stale_.empty() || swept_ || !is_complete_;
   const crdt::Instant next = std::min({purger_.tick(keep_), refresh_at_, sweep_at_});
   return std::max(now + work::kSlicePause, is_busy ? now : next);

@@ -90,6 +90,7 @@ class FiringIndex {
   crdt::Instant refresh_at_ = crdt::Instant::max();
   work::KeyScan scan_{documents::kAlertPrefix};
   bool is_complete_ = false;
+  bool is_marked_ = false;  // A row says so.
   crdt::Instant sweep_at_ = crdt::Instant::min();
   std::optional<std::string> swept_;  // A position, during a sweep.
   std::chrono::seconds keep_{0};

@@ -36,7 +36,7 @@ Hooks model_hooks() {
                            .validate = validate_model,
                            .section = "models",
                            .count_max = kModelsMax,
-                           .review = review_models}}};
+                           .review = in_one_step<&review_models>}}};
 }
 
 }  // namespace slack::models

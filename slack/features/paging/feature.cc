@@ -1,5 +1,6 @@
 #include "slack/features/paging/feature.h"
 
+#include <algorithm>
 #include <functional>
 #include <set>
 #include <utility>
@@ -30,10 +31,14 @@ class PagingFeature final : public Feature {
   void start(FeatureContext& context) override {
     parts_ = std::make_unique<PagingParts>(context, *directory_);
     *health_ = [&parts = *parts_] { return parts.losses.health(); };
-    directory_->homes = [&parts = *parts_] {
+    directory_->homes = [&parts = *parts_](const std::string& person) {
+      const std::set<std::string> ids = users::PeopleList(parts.context).ids_of(person);
       std::set<Home> homes;
-      for (const auto& some : {parts.escalator.incidents(), parts.watch.active_incidents()})
-        homes.insert(some.begin(), some.end());
+      const auto add = [&](const Home& home) {
+        if (person.empty() || alerts::may_have_paged(parts.context, home, ids)) homes.insert(home);
+      };
+      std::ranges::for_each(parts.escalator.incidents(), add);
+      std::ranges::for_each(parts.watch.active_incidents(), add);
       return homes;
     };
     directory_->run = [this, &context](const Caller& caller, const PagerCommand& command,

@@ -1,6 +1,7 @@
 #include "slack/features/paging/hooks.h"
 
 #include <algorithm>
+#include <memory>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
@@ -58,13 +59,18 @@ crdt::Result<void> admit_contacts(const ApplyPreview& preview) {
   return {};
 }
 
-void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+void review_on_call(work::Steps& steps, const ApplyPreview& preview,
+                    std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
       std::array{"maintenance", "people", "schedules", "policies", "rooms", "services", "teams"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
-  OnCallSetup setup(preview);
-  for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
+  const auto setup = std::make_shared<OnCallSetup>(preview);
+  const auto findings = std::make_shared<Findings>();
+  review(steps, *setup, *findings);
+  steps.then([setup, findings, &warnings] {
+    for (const Finding& finding : *findings) warnings.push_back(finding.message);
+  });
 }
 
 }  // namespace

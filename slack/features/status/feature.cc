@@ -72,7 +72,7 @@ class StatusFeature final : public Feature, private work::Worker {
                                        .validate = validate_single<read_page_settings>,
                                        .read = read_page_settings,
                                        .section = "status_page",
-                                       .review = review_status_page,
+                                       .review = in_one_step<&review_status_page>,
                                        .is_merged = true,
                                        .resolve = resolve_publishers}},
                       .health_checks = {{kStatusOverviewPath, check_status_page}}}};

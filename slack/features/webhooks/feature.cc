@@ -150,7 +150,7 @@ class EndpointFeature final : public Feature, private work::Worker {
   }
 
   bool changed(const work::Change& change) override {
-    const auto [key, row] = change;
+    const auto& [key, row, touch] = change;
     if (key.starts_with(documents::kActivityRecords))
       return refresh() && collector_->collect(key, row);
     if (documents::kAlertHistory.has(key))

@@ -9,7 +9,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -18,6 +17,7 @@
 #include "crdt/repository/local_rows.h"
 #include "crdt/repository/repository.h"
 #include "slack/base/ids/slack_id.h"
+#include "slack/runtime/feature/document_reader.h"
 #include "slack/runtime/feature/http_call.h"
 #include "slack/runtime/feature/isolation.h"
 #include "slack/runtime/feature/link_key.h"
@@ -29,7 +29,6 @@
 namespace slack {
 
 class Budget;
-class DecodedValues;
 class SlackServices;
 struct AuditEvent;
 struct Finding;
@@ -61,10 +60,8 @@ struct OwnerRank {
   bool working = false;  // Whether this peer is ready to own work now.
 };
 
-class FeatureContext {
+class FeatureContext : public DocumentReader {
  public:
-  virtual ~FeatureContext() = default;
-
   [[nodiscard]] virtual const AppSettings& settings() const = 0;
 
   // This peer's clocks. Use `steady` for deadlines.
@@ -80,28 +77,8 @@ class FeatureContext {
   [[nodiscard]] virtual std::optional<std::chrono::seconds> utc_offset(
       const std::string& zone, crdt::WallTime time) const = 0;
 
-  // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
+  // Like copy_of(), but it returns the document in the cache, and adds it there.
   [[nodiscard]] virtual crdt::Result<crdt::DocumentHandle> document(const std::string& key) = 0;
-  // Like document(), but adds nothing to the cache.
-  [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
-  // Returns the result of `read` for the document. Like copy_of(), but it does not copy a cached
-  // one. `read` must not use the store.
-  template <class Read>
-  [[nodiscard]] crdt::Result<std::invoke_result_t<Read, const crdt::Document&>> inspect(
-      const std::string& key, const Read& read) {
-    if (const crdt::Document* cached = peek(key)) return read(*cached);
-    const auto stored = copy_of(key);
-    if (!stored) return stored.error();
-    return read(*stored);
-  }
-  // Returns up to `count` keys that start with `prefix` and sort after `after`.
-  [[nodiscard]] virtual std::vector<std::string> document_keys(std::string_view prefix,
-                                                               std::string_view after,
-                                                               std::size_t count) = 0;
-  // Returns a hash that changes with every change to the document. Cheaper than reading it.
-  [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
-  // Use it through decoded.h.
-  [[nodiscard]] virtual DecodedValues& decoded_values() = 0;
   // Whether this peer has the document, even as a corrupt copy.
   [[nodiscard]] bool is_stored(const std::string& key);
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
@@ -174,11 +151,6 @@ class FeatureContext {
   // REQUIRES a counter that the manifest declares.
   virtual void count(std::string_view counter) = 0;
 
- private:
-  // See crdt::ReadView::peek().
-  [[nodiscard]] virtual const crdt::Document* peek(const std::string&) { return nullptr; }
-
- public:
   [[nodiscard]] virtual Isolation isolation() const { return {}; }
   // Whether to try the server with a request that rings nobody, in place of a page. That holds if
   // this peer is cut off and cannot connect to it, and for some seconds after it can again.

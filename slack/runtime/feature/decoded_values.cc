@@ -12,31 +12,37 @@ constexpr std::size_t kDecodedSlotBytes = 256;  // The nodes of the list and of 
 
 }  // namespace
 
-DecodedValues::Name DecodedValues::name_of(const std::type_info& decoder, std::string_view key) {
-  return {crdt::hash64(key), &decoder, key};
+// A document has few decoders.
+std::size_t DecodedValues::Hash::operator()(const Name& name) const {
+  return crdt::hash64(name.second);
 }
 
 std::shared_ptr<const void> DecodedValues::find(const std::type_info& decoder, std::string_view key,
                                                 std::uint64_t version) {
-  const auto found = index_.find(name_of(decoder, key));
-  if (found == index_.end() || found->second->value.version != version) return nullptr;
-  slots_.splice(slots_.end(), slots_, found->second);
-  return found->second->value.decoded;
+  const auto* found = index_.find(Name(&decoder, key));
+  if (found == nullptr || (*found)->value.version != version) return nullptr;
+  slots_.splice(slots_.end(), slots_, *found);
+  return (*found)->value.decoded;
 }
 
 void DecodedValues::keep(const std::type_info& decoder, std::string_view key, Value value) {
-  if (const auto found = index_.find(name_of(decoder, key)); found != index_.end())
-    drop(found->second);
+  if (const auto* found = index_.find(Name(&decoder, key))) drop(*found);
   value.bytes += kDecodedSlotBytes + key.size();
   bytes_ += value.bytes;
   const Slot& slot = slots_.emplace_back(Slot{&decoder, std::string(key), std::move(value)});
-  index_.emplace(name_of(decoder, slot.key), std::prev(slots_.end()));
+  index_.insert(Name(&decoder, slot.key), std::prev(slots_.end()));
   while (bytes_ > bytes_max_ && slots_.size() > 1) drop(slots_.begin());
+}
+
+void DecodedValues::changed(const std::string& key) {
+  for (Follower* follower : followers_) {
+    if (key.starts_with(follower->prefix)) follower->stale.insert(key);
+  }
 }
 
 void DecodedValues::drop(std::list<Slot>::iterator slot) {
   bytes_ -= slot->value.bytes;
-  index_.erase(name_of(*slot->decoder, slot->key));
+  index_.erase(Name(slot->decoder, slot->key));
   slots_.erase(slot);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
+#include "crdt/repository/log_row.h"
 
 namespace slack::work {
 
@@ -16,6 +17,7 @@ namespace slack::work {
 struct Change {
   std::string_view key;
   std::uint64_t row = 0;
+  crdt::Touch touch{};  // Of a document. If it is not known, it stands for anything.
 };
 
 // Prefixes of the keys of documents or records. The views must outlive the worker.

@@ -26,8 +26,7 @@ std::vector<std::string> ApplyPreview::names(std::string_view prefix) const {
   add(values, [](const auto& one) { return one.second != "null"; });
   if (stored == nullptr) return found;
   const auto changed = std::ssize(found);
-  add(*stored,
-      [&](const auto& one) { return one.second.text != "null" && !values.contains(one.first); });
+  add(*stored, [&](const auto& one) { return one.second.is_set() && !values.contains(one.first); });
   std::ranges::inplace_merge(found, found.begin() + changed);
   return found;
 }

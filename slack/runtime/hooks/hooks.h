@@ -30,6 +30,11 @@ class ReadView;
 
 namespace slack {
 
+namespace work {
+class Steps;
+}  // namespace work
+
+class DocumentReader;
 class FeatureContext;
 
 struct AppSettings;
@@ -47,7 +52,8 @@ struct PeerView {
   bool has_older_peer = false;  // A member is known to run the previous release (release.h).
   // Returns the names of the cluster's members, this peer's first. May be unset.
   std::function<std::vector<std::string>()> peer_names{};
-  FeatureContext* context = nullptr;  // If set, it has the same documents, and decodes them once.
+  DocumentReader* documents = nullptr;  // If set, it has the same documents, and decodes them once.
+  FeatureContext* context = nullptr;    // Set for a feature.
 };
 
 struct StoredSetting;
@@ -93,8 +99,8 @@ struct SharedKey {
   void (*respell)(nlohmann::json& value) = nullptr;
   std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
   std::size_t count_max = 0;   // Of a family's keys.
-  // Adds warnings about valid values that will not work as intended.
-  void (*review)(const ApplyPreview&, std::vector<std::string>& warnings) = nullptr;
+  // Adds warnings about valid values that will not work as intended, at once or in further steps.
+  void (*review)(work::Steps&, const ApplyPreview&, std::vector<std::string>& warnings) = nullptr;
   // Refuses valid values that the cluster cannot use in its present state. REQUIRES `peer`.
   crdt::Result<void> (*admit)(const ApplyPreview&) = nullptr;
   bool is_private = false;  // Only operators can read it.
@@ -168,6 +174,12 @@ struct Hooks {
   // Returns nullptr if no rule covers the document.
   [[nodiscard]] const PurgeRule* purge_rule(std::string_view document_key) const;
 };
+
+// Makes a SharedKey::review of a function that needs no steps.
+template <auto kReview>
+void in_one_step(work::Steps&, const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  kReview(preview, warnings);
+}
 
 // Turns the result of a parser into that of SharedKey::validate.
 template <class T>

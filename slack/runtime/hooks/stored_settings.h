@@ -9,29 +9,28 @@
 #include <type_traits>
 #include <typeinfo>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/runtime/hooks/hooks.h"
 
 namespace slack {
 
 struct StoredSetting {
-  nlohmann::json value;
-  nlohmann::json siblings{};  // The values that were set concurrently, or null.
-  std::string set_by{};
-  std::string text = "null";  // The value as compact JSON.
-  // The results of derived_from().
-  mutable std::map<const std::type_info*, std::shared_ptr<const void>> derived{};
-};
+  [[nodiscard]] bool is_set() const { return text != "null"; }
+  [[nodiscard]] nlohmann::json value() const { return parse_json(text).value_or(nullptr); }
 
-// Returns `derive()`, which must depend only on the key and its value. Unless the preview changes
-// that value, the result is kept for later previews.
-template <class Derive>
-[[nodiscard]] auto derived_from(const ApplyPreview& preview, std::string_view key, Derive derive) {
-  using Value = const std::invoke_result_t<Derive>;
-  const StoredSetting* stored = preview.unchanged(key);
-  if (stored == nullptr) return std::make_shared<Value>(derive());
-  std::shared_ptr<const void>& kept = stored->derived[&typeid(Derive)];
-  if (!kept) kept = std::make_shared<Value>(derive());
-  return std::static_pointer_cast<Value>(kept);
-}
+  // Returns `derive()`, which must depend only on the key and its value, and calls it only once.
+  template <class Derive>
+  [[nodiscard]] auto derived(Derive derive) const {
+    using Value = const std::invoke_result_t<Derive>;
+    std::shared_ptr<const void>& kept = results[&typeid(Derive)];
+    if (!kept) kept = std::make_shared<Value>(derive());
+    return std::static_pointer_cast<Value>(kept);
+  }
+
+  std::string text = "null";  // The value as JSON.
+  std::string set_by{};
+  nlohmann::json siblings{};  // The values that were set concurrently, or null.
+  mutable std::map<const std::type_info*, std::shared_ptr<const void>> results{};  // Of derived().
+};
 
 }  // namespace slack

@@ -53,7 +53,7 @@ class DirectoryFeature final : public SlackFeature, private work::Worker {
   }
 
   bool changed(const work::Change& change) override {
-    const auto [key, row] = change;
+    const auto& [key, row, touch] = change;
     const std::string_view prefix =
         key.starts_with(users::kPeopleEntries) ? users::kPeopleEntries : kUserSignInPrefix;
     if (!is_slack_id(key.substr(prefix.size()))) return true;

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
+#include "crdt/base/lookup_table.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/runtime/derived/derived.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/workspace/outbound/reply.h"
 #include "slack/workspace/users/lookup.h"
@@ -39,6 +42,23 @@ std::optional<ActingUser> acting_user_of(const Request& request) {
                     is_text && !event.contains("edited")};
 }
 
+// Every request asks this, so the answer is kept until a person or a setting changes.
+bool has_user_left(FeatureContext& context, const std::string& user) {
+  struct Departures {
+    std::uint64_t generation = 0;
+    crdt::LookupTable<std::string, std::optional<crdt::WallTime>> by_user;
+  };
+  auto& kept = context.decoded_values().lasting<Departures>();
+  const std::uint64_t generation =
+      users::generation_of_people(context) + generation_of<documents::kResponder.prefix>(context);
+  if (std::exchange(kept.generation, generation) != generation) kept.by_user.clear();
+  if (const auto* left = kept.by_user.find(user)) return *left && **left <= context.cluster_time();
+  oncall::OnCallSetup setup(context);
+  const bool has_left = setup.is_deactivated(user);
+  if (!has_left && !setup.incomplete()) kept.by_user.insert(user, setup.deactivation_of(user));
+  return has_left;
+}
+
 }  // namespace
 
 bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& user) {
@@ -60,7 +80,7 @@ bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& user)
 
 std::optional<Outcome> refuse_leaver(FeatureContext& context, const Request& request) {
   const auto actor = acting_user_of(request);
-  if (!actor || !oncall::OnCallSetup(context).is_deactivated(actor->at.user)) return std::nullopt;
+  if (!actor || !has_user_left(context, actor->at.user)) return std::nullopt;
   if (!actor->expects_reply) return Outcome();
   // The event about a reactivation in Slack may have been lost.
   if (context.slack().calls_slack())

@@ -8,6 +8,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
+#include "tests/crdt/repository/open_repository.h"
 #include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
 
@@ -23,46 +24,7 @@ using crdt::Repository;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
-
-// A Repository and its store. All calls share one transaction until reopen().
-struct OpenRepository {
-  explicit OpenRepository(ReplicaId self = {1}) { open(self); }
-
-  void open(ReplicaId self) {
-    epoch = self;
-    repository = std::make_unique<Repository>(
-        [this](const crdt::Record& record) { inserted.push_back(record.key); });
-    repository->use(store.begin());
-    ASSERT_TRUE(repository->open());
-    repository->begin_epoch(self);
-  }
-  void reopen(ReplicaId self) {
-    ASSERT_TRUE(store.commit());
-    open(self);
-  }
-
-  const Document& at(const std::string& key) { return **repository->document(key); }
-
-  crdt::DocumentDelta edit(const std::string& key, const std::string& path,
-                           const std::string& value) {
-    crdt::Edit edit(at(key), epoch, {{0, ++requests}, "U1"}, {1},
-                    repository->previous_version(key));
-    edit.write(path, value);
-    return {key, edit.finish()};
-  }
-  Change write(const std::string& key, const std::string& path, const std::string& value) {
-    Change change{{edit(key, path, value)}, {{"t" + std::to_string(requests), value}}};
-    const auto outcome = repository->apply(change);
-    EXPECT_TRUE(outcome && outcome->applied == Applied::kApplied);
-    return change;
-  }
-
-  node::MemoryStore store;
-  std::unique_ptr<Repository> repository;
-  ReplicaId epoch;
-  std::vector<Bytes> inserted;
-  std::uint64_t requests = 0;
-};
+using tests::OpenRepository;
 
 // Computes the expected digest by copying all data into an empty repository.
 crdt::StoreDigest recomputed(Repository& from) {
@@ -225,7 +187,9 @@ TEST(Repository, ALogRowListsItsItemsAndItsSource) {
   std::vector<std::uint64_t> rows;
   ASSERT_TRUE(local.repository->scan_log(0, [&](std::uint64_t seq, const crdt::LogRow& row) {
     rows.push_back(seq);
-    EXPECT_EQ(row, local.repository->log_row(seq).value());
+    crdt::LogRow stored = local.repository->log_row(seq).value();
+    stored.touches = row.touches;  // They are only in memory.
+    EXPECT_EQ(row, stored);
     return true;
   }));
   EXPECT_THAT(rows, ElementsAre(1, 2));

@@ -5,45 +5,28 @@
 #include <utility>
 
 #include "slack/domain/incident/settings/store.h"
-#include "slack/runtime/feature/decoded_values.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
 namespace {
 
-constexpr std::uint64_t kConfigRowsScannedMax = 2000;  // Reading it again is then cheaper.
 constexpr std::chrono::seconds kIncompleteConfigAgeMax{30};
 
-struct ConfigInForce {
+struct ConfigInForce : Follower {
+  ConfigInForce() : Follower(documents::kShared.key(kFeatureKeys)) {}
+
+  [[nodiscard]] bool is_current(crdt::Instant now) const {
+    return config && !(config->is_incomplete && loaded_at + kIncompleteConfigAgeMax < now) &&
+           std::ranges::all_of(stale,
+                               [&](const auto& key) { return is_apart_from_routes(key, *config); });
+  }
+
   std::optional<AlertConfig> config;
-  std::optional<std::uint64_t> current_at_row;
   crdt::Instant loaded_at;
-  crdt::Instant checked_at;
   std::uint64_t generation = 0;
 };
-
-// It has too many documents to compare their versions, so the log shows whether one has changed.
-bool is_current_config(FeatureContext& context, const ConfigInForce& known) {
-  const std::uint64_t head = context.log_head();
-  // A pass can write any number of rows itself, and relies on keeping its configuration meanwhile.
-  const bool is_same_pass = known.checked_at == context.now().steady;
-  if (!known.config || !known.current_at_row ||
-      (!is_same_pass && head - *known.current_at_row > kConfigRowsScannedMax) ||
-      (known.config->is_incomplete &&
-       known.loaded_at + kIncompleteConfigAgeMax < context.now().steady)) {
-    return false;
-  }
-  if (head == *known.current_at_row) return true;
-  bool is_unchanged = true;
-  const auto scanned = context.scan_log(*known.current_at_row, [&](auto, const crdt::LogRow& row) {
-    is_unchanged = std::ranges::all_of(row.documents, [&](const std::string& key) {
-      return is_apart_from_routes(key, known.config.value());
-    });
-    return is_unchanged;
-  });
-  return scanned && is_unchanged;
-}
 
 }  // namespace
 
@@ -60,8 +43,7 @@ bool is_apart_from_routes(std::string_view key, const AlertConfig& config) {
 
 crdt::Result<const AlertConfig*> present_config(FeatureContext& context) {
   auto& known = context.decoded_values().lasting<ConfigInForce>();
-  if (!is_current_config(context, known)) {
-    known.current_at_row.reset();
+  if (!known.is_current(context.now().steady)) {
     Settings settings = settings_of(context);
     settings.declare = settings.resolve = {};  // The permissions restrict people.
     auto loaded = load_alert_config(context, std::move(settings));
@@ -70,8 +52,7 @@ crdt::Result<const AlertConfig*> present_config(FeatureContext& context) {
     known.loaded_at = context.now().steady;
     ++known.generation;
   }
-  known.current_at_row = context.log_head();
-  known.checked_at = context.now().steady;
+  known.stale.clear();
   return &known.config.value();
 }
 

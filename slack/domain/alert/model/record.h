@@ -35,7 +35,7 @@
 #include "slack/domain/alert/model/scope.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/vocabulary/home.h"
-#include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/derived/decoded.h"
 #include "slack/runtime/feature/documents.h"
 
 namespace slack::alerts {

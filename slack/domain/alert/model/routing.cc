@@ -338,7 +338,7 @@ AlertConfig alert_config_of(const ApplyPreview& preview) {
       config.services.emplace(name, *std::move(read));
   }
   for (const std::string& name : reader.names(kPlaybookKeyPrefix)) {
-    if (auto read = parse_stored(reader.value(kPlaybookKeyPrefix, name), read_playbook))
+    if (auto read = users::stored_entry<&read_playbook>(reader, kPlaybookKeyPrefix, name))
       config.playbooks.emplace_back(*std::move(read)).name = name;
   }
   use_present_names(config, reader);

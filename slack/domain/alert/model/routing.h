@@ -46,6 +46,8 @@ struct Routing {
 
   // Whether the alert is critical, and nothing pages for it or silences it on purpose.
   [[nodiscard]] bool lacks_route() const { return policies.empty() && has_first_severity; }
+
+  bool operator==(const Routing&) const = default;
 };
 
 // The parts of the replicated configuration that decide about alerts.

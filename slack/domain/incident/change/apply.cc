@@ -95,7 +95,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .suffix = cluster.suffix,
       .partitioned = cluster.partitioned(),
       .settings = settings,
-      .playbooks = [&context] { return read_playbooks(context); },
+      .playbooks = [&context] { return std::span(read_playbooks(context)); },
       .is_member =
           [&context](const std::string& actor) {
             return oncall::OnCallSetup(context).admits(actor);

@@ -56,7 +56,7 @@ struct Situation {
   bool partitioned = false;  // Some peer is unreachable.
   const Settings& settings = Settings::standard();
   std::string_view user_name{};  // The sender's, so that a raw "@name" can mean the sender.
-  std::function<std::vector<Playbook>()> playbooks = [] { return std::vector<Playbook>(); };
+  std::function<std::span<const Playbook>()> playbooks = [] { return std::span<const Playbook>(); };
   std::function<crdt::Result<History>(crdt::WallTime since)> history = [](crdt::WallTime) {
     return History();
   };

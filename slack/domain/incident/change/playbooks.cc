@@ -1,6 +1,7 @@
 #include "slack/domain/incident/change/playbooks.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "crdt/base/hash64.h"
 #include "crdt/base/injected_bugs.h"
@@ -61,8 +62,8 @@ void run_selected_playbooks(Draft& draft) {
     if (!draft.document().at(kMatchedPath).empty()) draft.edit().remove(kMatchedPath);
     return;
   }
-  std::vector<Playbook> playbooks = draft.situation().playbooks();
-  std::erase_if(playbooks, [](const Playbook& one) { return !one.match; });
+  auto playbooks = draft.situation().playbooks() |
+                   std::views::filter([](const Playbook& one) { return one.match.has_value(); });
   if (playbooks.empty() && draft.document().at(kMatchedPath).empty()) return;
   const IncidentTraits traits = traits_of(draft);
   const std::string hash = hash_of(traits);
@@ -125,7 +126,7 @@ bool concerns_playbooks(const Event& event) {
 }  // namespace
 
 void run_playbook(Draft& draft, const RunPlaybook& run, const std::string& reason) {
-  const std::vector<Playbook> playbooks = draft.situation().playbooks();
+  const std::span<const Playbook> playbooks = draft.situation().playbooks();
   const auto found = std::ranges::find(playbooks, run.name, &Playbook::name);
   if (found == playbooks.end()) {
     return draft.refuse({"There is no playbook named “" + shorten(escape(run.name), 40, 200) + "”.",
@@ -183,7 +184,7 @@ void catch_up_with_playbooks(FeatureContext& context, const ChannelId& id,
   const RequestOrigin origin{crdt::request_id_of({"playbooks", key, std::to_string(*version)}),
                              kPagerActor,
                              std::chrono::floor<std::chrono::seconds>(context.slack_time())};
-  // After a failure of the store, the next change to the incident leads here again.
+  // After a failure of the store, the next replica gets the change again.
   std::ignore = commit_writes(context, situation_of(context, id, settings), origin,
                               [](Draft& draft) { follow_playbooks_now(draft); });
 }

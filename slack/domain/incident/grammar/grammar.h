@@ -55,7 +55,7 @@ struct Vocabulary {
     return std::map<std::string, std::vector<std::string>>();
   };
   // If set, the text can have "Checkout API" for `checkout`.
-  std::function<KnownNames(NameKind)> shown_names{};
+  std::function<const KnownNames&(NameKind)> shown_names{};
 
   // A program cannot answer a question, so `add` and a page for a known name never ask it one.
   [[nodiscard]] bool has_buttons() const { return source != Source::kProgram; }

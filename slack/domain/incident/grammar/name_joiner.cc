@@ -76,8 +76,8 @@ class NameJoiner {
 
   const KnownNames& names_of(NameKind kind) {
     const auto [known, added] = names_.try_emplace(kind);
-    if (added) known->second = vocabulary_.shown_names(kind);
-    return known->second;
+    if (added) known->second = &vocabulary_.shown_names(kind);
+    return *known->second;
   }
 
   static std::string typed_text(Tokens tokens) {
@@ -89,10 +89,10 @@ class NameJoiner {
   Found longest_name(Tokens tokens, NameKind kind) {
     const std::string start = name_words(typed_text(tokens.first(1)));
     if (start.empty()) return {};
-    KnownNames fitting = names_of(kind);
-    std::erase_if(fitting, [&](const KnownName& name) {
-      return !name_words(name.shown).starts_with(start) && name.key != tokens[0].key;
-    });
+    KnownNames fitting;
+    for (const KnownName& name : names_of(kind)) {
+      if (name.shown_words.starts_with(start) || name.key == tokens[0].key) fitting.push_back(name);
+    }
     for (std::size_t size = std::min(tokens.size(), kNameTokensMax); size > 0; --size) {
       const Tokens run = tokens.first(size);
       const bool has_break = std::ranges::any_of(run.subspan(1), [](const Token& token) {
@@ -169,7 +169,7 @@ class NameJoiner {
 
   const Vocabulary& vocabulary_;
   std::vector<NameKind> kinds_;  // Empty once the line's free text has begun.
-  std::map<NameKind, KnownNames> names_;
+  std::map<NameKind, const KnownNames*> names_;
   std::size_t places_ = 0;
 };
 

@@ -28,7 +28,7 @@ std::string emoji_phrase(const std::string& name) {
 
 }  // namespace
 
-void write_playbooks(ReplyBuilder& out, const std::vector<Playbook>& playbooks,
+void write_playbooks(ReplyBuilder& out, std::span<const Playbook> playbooks,
                      const Settings& settings) {
   if (playbooks.empty()) return out.last_line("Your Muster operator has not set up any playbooks.");
   out.line("*Playbooks*");

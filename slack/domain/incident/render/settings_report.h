@@ -1,6 +1,7 @@
 // The replies that describe the app's configuration and its cluster.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "slack/domain/incident/render/reply.h"
@@ -10,7 +11,7 @@
 
 namespace slack::incident {
 
-void write_playbooks(ReplyBuilder& out, const std::vector<Playbook>& playbooks,
+void write_playbooks(ReplyBuilder& out, std::span<const Playbook> playbooks,
                      const Settings& settings);
 void write_settings(ReplyBuilder& out, const Settings& settings, const std::string& installation);
 void write_health(ReplyBuilder& out, const ClusterView& cluster, bool calls_slack);

@@ -1,13 +1,15 @@
 #include "slack/domain/incident/settings/store.h"
-#include "slack/runtime/feature/shared_config.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "slack/domain/incident/settings/tracker.h"
-#include "slack/runtime/feature/decoded_values.h"
+#include "slack/runtime/derived/derived.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::incident {
 namespace {
@@ -15,6 +17,26 @@ namespace {
 struct SettingsInForce {
   std::optional<std::uint64_t> version;
   Settings settings;
+};
+
+struct StoredPlaybooks : Follower {
+  StoredPlaybooks() : Follower(documents::kShared.key(kPlaybookKeyPrefix)) {}
+
+  void update(const std::string& key, const crdt::Document& document) {
+    const std::string name = key.substr(prefix.size());
+    used.append_range(std::views::as_rvalue(beyond_limit));
+    std::erase_if(used, [&](const Playbook& one) { return one.name == name; });
+    auto playbook = parse_stored(config_value(document), read_playbook);
+    if (playbook && playbook->has_effect() && is_setting_name(name)) {
+      playbook->name = name;
+      used.insert(std::ranges::lower_bound(used, name, {}, &Playbook::name), *std::move(playbook));
+    }
+    beyond_limit.assign_range(used | std::views::drop(kPlaybooksMax) | std::views::as_rvalue);
+    used.resize(used.size() - beyond_limit.size());
+  }
+
+  std::vector<Playbook> used;
+  std::vector<Playbook> beyond_limit;
 };
 
 }  // namespace
@@ -39,20 +61,8 @@ const Settings& settings_of(FeatureContext& context) {
   return known.settings;
 }
 
-std::vector<Playbook> read_playbooks(FeatureContext& context) {
-  const std::string prefix = documents::kShared.key(kPlaybookKeyPrefix);
-  std::vector<Playbook> playbooks;
-  for (const std::string& key : context.document_keys(prefix, {}, SIZE_MAX)) {
-    if (playbooks.size() == kPlaybooksMax) break;  // Deleted ones keep their keys and do not count.
-    const auto document = context.copy_of(key);
-    if (!document) continue;
-    auto playbook = parse_stored(config_value(*document), read_playbook);
-    if (!playbook || !playbook->has_effect()) continue;
-    playbook->name = key.substr(prefix.size());
-    if (!is_setting_name(playbook->name)) continue;
-    playbooks.push_back(*std::move(playbook));
-  }
-  return playbooks;
+const std::vector<Playbook>& read_playbooks(FeatureContext& context) {
+  return derived<StoredPlaybooks>(context).used;
 }
 
 std::vector<LabelField> fields_of(FeatureContext& context) {

@@ -19,8 +19,9 @@ inline constexpr std::size_t kPlaybooksMax = 100;  // Further ones are ignored.
 // the replica, and changes in the first call after its document has changed.
 [[nodiscard]] const Settings& settings_of(FeatureContext& context);
 
-// Ordered by name. Skips playbooks that are invalid or set to null.
-[[nodiscard]] std::vector<Playbook> read_playbooks(FeatureContext& context);
+// Ordered by name. Skips playbooks that are invalid or set to null. The result lasts like that of
+// settings_of().
+[[nodiscard]] const std::vector<Playbook>& read_playbooks(FeatureContext& context);
 // Returns none if the stored value is invalid.
 [[nodiscard]] std::vector<LabelField> fields_of(FeatureContext& context);
 [[nodiscard]] crdt::Result<ReviewSettings> reviews_of(FeatureContext& context);

@@ -5,7 +5,7 @@
 
 #include "slack/domain/incident/model/field.h"
 #include "slack/domain/oncall/entries/values.h"
-#include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/derived/decoded.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"

@@ -33,6 +33,7 @@ work::Prefixes CrossingNotices::follows() const {
 }
 
 bool CrossingNotices::changed(const work::Change& change) {
+  if (!change.touch.has_crossed) return true;
   const std::string key(change.key);
   if (documents::kIncident.has(key)) {
     const auto document = context_.document(key);

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "slack/domain/incident/links/touches.h"
 #include "slack/features/paging/crossings/discovery.h"
 #include "slack/features/paging/notices/incident_words.h"
 #include "slack/runtime/feature/documents.h"
@@ -19,8 +20,12 @@ work::Prefixes MergeNotices::follows() const { return {documents::kIncident.pref
 bool MergeNotices::changed(const work::Change& change) {
   const auto id = ChannelId::from_key(change.key);
   if (!id) return true;
-  queue_.set_row(*id, change.row);
-  queue_.wait_until(*id, context_.now().steady + kMergeReportWait);
+  const auto examine_later = [&](const ChannelId& one) {
+    queue_.set_row(one, change.row);
+    queue_.wait_until(one, context_.now().steady + kMergeReportWait);
+  };
+  if (may_follow_partition(context_, *id, change)) examine_later(*id);
+  if (const auto earlier = open_predecessor(context_, *id, change)) examine_later(*earlier);
   return true;
 }
 

@@ -7,6 +7,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/model/present_config.h"
 #include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/links/touches.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
@@ -47,6 +48,16 @@ std::optional<Answer> shared_mute(const Page& page, const PageUses& uses) {
   return is_shared && page.alerts.count == found->second.size() ? first : std::nullopt;
 }
 
+// Whether a maintenance window that has not ended applies to the alert. It also routes the alert.
+bool matches_window(WatchedAlert& alert, const alerts::Moment& moment) {
+  const alerts::Surroundings& around = moment.around();
+  const std::string& service = alert.route(around.config).service;
+  return std::ranges::any_of(around.maintenance.windows(), [&](const Window& window) {
+    return window.end > around.now && window.matches(alert.record.details.value().window_labels(),
+                                                     service, alerts::alert_id(alert.record.key));
+  });
+}
+
 // Alerts whose needs have the same key can share a page.
 std::string batch_key(const alerts::PageNeed& need) {
   const EarlierPages earlier = need.earlier.value_or(EarlierPages());
@@ -84,18 +95,41 @@ work::Prefixes AlertPager::follows() const {
 
 bool AlertPager::changed(const work::Change& change) {
   const std::string_view key = change.key;
+  if (documents::kIncident.has(key) && incident::touches_only_tasks(change)) return true;
   if (documents::kIncident.has(key) || documents::kServicePages.has(key)) {
     if (const auto id = Home::from_key(key)) incident_changed(*id);
   } else if (alerts::is_record_key(key)) {
     record_changed(std::string(key));
   } else {
-    const alerts::AlertConfig* config = watch_.config();
-    if (config == nullptr || documents::kMaintenance.has(key) ||
-        !alerts::is_apart_from_routes(key, *config))
-      rechecks_.all_changed();
-    rechecks_.changed(key);
+    setup_changed(key);
   }
   return true;
+}
+
+void AlertPager::setup_changed(std::string_view key) {
+  const auto is_in = [&](std::string_view family) {
+    return key.starts_with(users::config_key_of(family, ""));
+  };
+  const alerts::AlertConfig* config = watch_.config();
+  if (config != nullptr &&
+      (documents::kMaintenance.has(key) || is_in(kServiceKeys) || is_in(kPlaybookKeyPrefix))) {
+    must_screen_ = true;
+  } else if (config == nullptr || !alerts::is_apart_from_routes(key, *config)) {
+    rechecks_.all_changed();
+  }
+  rechecks_.changed(key);
+}
+
+void AlertPager::screen(const Home& id, const alerts::Moment& moment) {
+  const auto known = queue_.items().find(id);
+  if (known == queue_.items().end()) return;
+  const IncidentAlerts members = watch_.alerts_in(id);
+  const auto may_differ = [&](WatchedAlert* alert) {
+    return !alert->routing || matches_window(*alert, moment) || alert->is_rerouted;
+  };
+  if (known->second.state.is_in_window || !members.moved.empty() ||
+      std::ranges::any_of(members.shown, may_differ))
+    schedule(id);
 }
 
 void AlertPager::record_changed(const std::string& key) {
@@ -124,7 +158,15 @@ std::optional<crdt::Instant> AlertPager::tick() {
   for (const std::string& key : watch_.index().next_unindexed()) {
     if (alerts::is_record_key(key)) record_changed(key);
   }
-  auto deadline = rechecks_.run(queue_, [this](const Home& id) { schedule(id); });
+  if (std::exchange(must_screen_, false)) {
+    for (const auto& [id, item] : queue_.items()) unscreened_.wait_until(id, context_.now().steady);
+  }
+  std::optional<crdt::Instant> deadline;
+  if (unscreened_.size() > 0 && watch_.config() != nullptr) {
+    const alerts::Moment moment = watch_.moment();
+    deadline = unscreened_.run([&](const Home& id) { screen(id, moment); });
+  }
+  keep_earliest(deadline, rechecks_.run(queue_, [this](const Home& id) { schedule(id); }));
   keep_earliest(deadline, queue_.run([this](const Home& id) { examine(id); }));
   keep_earliest(deadline, history_.tick());
   if (!watch_.index().is_complete())
@@ -172,6 +214,7 @@ void AlertPager::examine(const Home& id) {
   Memory& memory = queue_.at(id);
   memory.firing = found.firing;
   memory.has_unattended = found.has_unattended;
+  memory.is_in_window = found.is_in_window;
   memory.paged.clear();
   for (const AssessedAlert& one : found.assessed) memory.paged.merge(people_paged(one.assessment));
   memory.rests_until = now + kRestPerAlert * found.firing.count;
@@ -187,6 +230,10 @@ void AlertPager::examine(const Home& id) {
   ring_newcomers(incident, found, moment.setup());
   if (on_survey) on_survey(id, found.assessed);
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
+  for (const std::string& service : found.services) {
+    if (!service.empty())
+      moment.setup().reader().note_read(users::config_key_of(kServiceKeys, service));
+  }
   memory.keys_read = KeysRead(moment.setup());
   if (is_paging) plan_recheck(id, found, moment.setup());
   watch_.set_active(id, is_paging || !found.is_complete || memory.has_needless_page_since ||
@@ -214,6 +261,7 @@ void AlertPager::plan_recheck(const Home& id, const Survey& survey, OnCallSetup&
 
 // A page goes on while any of its alerts is outside maintenance.
 void AlertPager::Survey::keep(const alerts::KeptPage& page) {
+  is_in_window |= page.hold.has_value();
   alerts::KeptPage& all = kept.try_emplace(page.id, page).first->second;
   all.use = std::max(all.use, page.use);
   std::optional<PageHold>& hold = all.hold;
@@ -231,6 +279,10 @@ AlertPager::Survey AlertPager::survey(const Home& id, const alerts::Moment& mome
   found.has_moved = !members.moved.empty();
   for (WatchedAlert* alert : members.shown) {
     alerts::Assessment assessment = alert->assess(moment);
+    alert->is_rerouted = false;
+    found.is_in_window = found.is_in_window || matches_window(*alert, moment);
+    found.services.insert(alert->routing.value().service);
+    found.services.insert(alert->routing.value().passed_on_by);
     if (alert->is_unsaved) found.unsaved.push_back(alert);
     for (const alerts::PageEntry& entry : alert->record.pages) {
       found.uses[entry.page].push_back({alert, assessment.answer});

@@ -52,6 +52,7 @@ class AlertPager final : public work::Worker {
     std::set<std::string> paged;
     KeysRead keys_read;
     bool has_unattended = true;  // Also if that is not known yet.
+    bool is_in_window = false;   // A page is held, or an alert matches a window.
     crdt::Instant rests_until = crdt::Instant::min();
     crdt::Instant scheduled_at;  // For a change, and not for a time.
     bool has_changed = false;    // Its document, since it was last examined.
@@ -85,18 +86,23 @@ class AlertPager final : public work::Worker {
     std::vector<WatchedAlert*> silent;  // For longer than their service allows.
     // The other incidents that have pages of these alerts, or that alerts have moved to.
     std::set<std::string> related;
+    std::set<std::string> services;  // Those whose entries the assessments have read.
     std::optional<crdt::WallTime> changes_at;
     bool is_complete = true;
     bool has_unattended = false;
     bool has_moved = false;
+    bool is_in_window = false;
 
     void keep(const alerts::KeptPage& page);
     void look_again_at(crdt::WallTime time);
   };
 
+  void setup_changed(std::string_view key);
   void record_changed(const std::string& key);
   void incident_changed(const Home& incident);
   void schedule(const Home& id);
+  // Examines the home if one of its alerts has another route, or is or was in a window.
+  void screen(const Home& id, const alerts::Moment& moment);
   void examine(const Home& id);
   void plan_recheck(const Home& id, const Survey& survey, OnCallSetup& setup);
   [[nodiscard]] Survey survey(const Home& id, const alerts::Moment& moment);
@@ -126,6 +132,8 @@ class AlertPager final : public work::Worker {
   const Turns& turns_;
   HistoryKeeper history_{context_, turns_};
   work::Queue<Home, Memory> queue_;
+  work::Queue<Home> unscreened_{context_, {.items_per_pass = 64, .rests = true}};
+  bool must_screen_ = false;
   std::optional<crdt::Instant> started_at_;
   crdt::Instant cut_off_at_ = crdt::Instant::min();  // When this peer was last cut off.
   Rechecks rechecks_{context_};

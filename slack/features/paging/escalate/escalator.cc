@@ -4,6 +4,7 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/incident_facts.h"
+#include "slack/domain/incident/links/touches.h"
 #include "slack/features/paging/pages/steps.h"
 #include "slack/runtime/feature/documents.h"
 
@@ -41,6 +42,7 @@ work::Prefixes Escalator::follows() const {
 }
 
 bool Escalator::changed(const work::Change& change) {
+  if (documents::kIncident.has(change.key) && incident::touches_only_tasks(change)) return true;
   if (!documents::kIncident.has(change.key) && !documents::kServicePages.has(change.key)) {
     rechecks_.changed(change.key);
   } else if (const auto id = Home::from_key(change.key)) {
@@ -64,12 +66,6 @@ std::optional<crdt::Instant> Escalator::tick() {
   keep_earliest(deadline, queue_.run([this](const Home& id) { examine(id); }));
   keep_earliest(deadline, pushes_.tick());
   return deadline;
-}
-
-std::vector<Home> Escalator::incidents() const {
-  std::vector<Home> ids;
-  for (const auto& [id, item] : queue_.items()) ids.push_back(id);
-  return ids;
 }
 
 void Escalator::examine(const Home& id) {

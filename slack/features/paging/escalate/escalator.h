@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -35,7 +36,7 @@ class Escalator final : public work::Worker {
   }
 
   // Those that may have a page that is waiting.
-  [[nodiscard]] std::vector<Home> incidents() const;
+  [[nodiscard]] auto incidents() const { return std::views::keys(queue_.items()); }
 
   // Called in each examination of an incident or a service.
   std::function<void(const Home&, const std::vector<Page>&, OnCallSetup&)> on_pages;

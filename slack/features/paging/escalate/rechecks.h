@@ -17,6 +17,7 @@
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/escalate/turns.h"
+#include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/worker.h"
 #include "slack/runtime/work/queue.h"
@@ -31,9 +32,9 @@ class KeysRead {
  public:
   KeysRead() = default;
   explicit KeysRead(oncall::OnCallSetup& setup) : is_known_(!setup.incomplete()) {
-    const auto& all = setup.reader().keys_read();
-    const std::set<std::uint64_t> distinct(all.begin(), all.end());
-    hashes_.assign(distinct.begin(), distinct.end());
+    std::vector<std::uint64_t> all = setup.reader().keys_read();
+    std::ranges::sort(all);
+    hashes_.assign(all.begin(), std::ranges::unique(all).begin());
   }
 
   [[nodiscard]] bool has_any(const std::vector<std::uint64_t>& hashes) const {
@@ -59,7 +60,14 @@ class Rechecks {
     return others;
   }
 
-  void changed(std::string_view key) { changed_.push_back(crdt::hash64(key)); }
+  // An examination that has not read an entry may have listed its family, or looked for its words.
+  void changed(std::string_view key) {
+    changed_.push_back(crdt::hash64(key));
+    if (!documents::kShared.has(key) || changed_.size() > kComparedKeysMax) return;
+    changed_.push_back(crdt::hash64(key.substr(0, key.rfind('/') + 1)));
+    changed_.append_range(
+        derived<SettingsCopy>(context_).words.terms_of(documents::kShared.name_in(key)));
+  }
   void all_changed() { has_all_changed_ = true; }
 
   // Calls `recheck` for some items. `State` has a member `keys_read`.
@@ -90,7 +98,7 @@ class Rechecks {
   }
 
  private:
-  static constexpr std::size_t kComparedKeysMax = 64;
+  static constexpr std::size_t kComparedKeysMax = 256;
   static constexpr int kItemsPerPass = kPagedIncidentsPerPass / 2;
   static constexpr std::chrono::seconds kClockJumpMin{1};
 

@@ -382,7 +382,8 @@ class AlertLister {
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
         {"service", or_null(service)},
         {"token", or_null(record.details->token)},
-        {"teams", caller_.guest ? std::set<std::string>() : owners_of_(alert.routing.value())},
+        {"teams", caller_.guest ? std::set<std::string>()
+                                : owners_of(alert.routing.value(), moment_.setup())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(assessment)},
         {"undelivered", undelivered_for(assessment)},
@@ -413,7 +414,6 @@ class AlertLister {
   std::map<std::string, std::string> page_titles_;  // By page.
   users::NameCache names_{context_};
   alerts::AlertAccess access_{context_, caller_};
-  AlertOwners owners_of_{moment_.setup()};
 };
 
 Denial repairing_rules() {

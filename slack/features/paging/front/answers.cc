@@ -327,8 +327,9 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
   std::vector<WaitingPage> found;
   OnCallSetup setup(store_.context());
   for (const Home& id : escalator_.incidents()) {
-    const auto document = store_.context().copy_of(id.pages_key());
-    for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
+    const auto facts = alerts::own_facts_of(store_.context(), id);
+    if (!facts) continue;
+    for (const Page& page : facts->pages) {
       if (!page.waiting()) continue;
       for (const Recipient& one : recipients_of(page, setup)) {
         if (one.contact.provider != &provider || one.contact.address != address) continue;

@@ -75,8 +75,9 @@ RouteResponse post_own_command(const OnCallRequest& call) {
   }
   const alerts::PageFilter is_own = alerts::pages_of(call.context, *user);
   const auto is_for_self = [&](const Home&, const Page&) { return request.actor == *user; };
-  const auto done = answer_pages_in(request, call.directory.homes(), is_own, command, is_for_self);
-  if (!done) note_idle_answer(request, call.directory.homes(), is_own, command);
+  const std::set<Home> homes = homes_to_answer(call.directory, *user, command);
+  const auto done = answer_pages_in(request, homes, is_own, command, is_for_self);
+  if (!done) note_idle_answer(request, homes, is_own, command);
   alerts::AlertReply reply = done.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)});
   add_still_ringing(reply, call.context, call.directory, request.actor);
   return reply_response(call.context, reply);

@@ -1,6 +1,8 @@
 #include "slack/features/paging/front/own_alerts.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <tuple>
 
 #include "slack/domain/oncall/teams.h"
@@ -23,31 +25,15 @@ auto need_of(const AssessedAlert& one) {
 
 }  // namespace
 
-std::set<std::string> AlertOwners::operator()(const alerts::Routing& routing) {
-  std::set<std::string> teams;
-  const auto add = [&](std::string_view family, const std::string& name) {
-    const auto [known, added] = owners_.try_emplace(std::string(family) + name);
-    if (added) known->second = Teams(setup_).owner_of(family, name);
-    if (!known->second.empty()) teams.insert(known->second);
-  };
-  add(kServiceKeys, routing.service);
-  for (const std::string& policy : routing.policies) {
-    add(kPolicyKeys, policy);
-    add(kScheduleKeys, policy);
-  }
-  return teams;
-}
-
 std::vector<const WatchedAlert*> own_alerts(const OnCallScope& call, const alerts::Moment& moment,
                                             OwnAlerts which) {
   const std::string& user = call.caller.user;
   const bool wants_pages = which == OwnAlerts::kPages;
   const auto ids = user.empty() ? std::set<std::string>() : call.setup.people().ids_of(user);
   const auto teams = wants_pages ? std::set<std::string>() : Teams(call.setup).with_member(user);
-  AlertOwners owners_of(call.setup);
   const auto is_of_teams = [&](WatchedAlert& alert) {
     if (teams.empty()) return true;
-    const std::set<std::string> owners = owners_of(alert.route(moment.around().config));
+    const std::set<std::string> owners = owners_of(alert.route(moment.around().config), call.setup);
     return owners.empty() || share_a_name(owners, teams);
   };
   const auto is_wanted = [&](const AssessedAlert& one) {
@@ -57,8 +43,18 @@ std::vector<const WatchedAlert*> own_alerts(const OnCallScope& call, const alert
     return now.attention == alerts::Attention::kUnattended || is_of_teams(*one.alert);
   };
   std::multimap<decltype(need_of({})), const WatchedAlert*, std::greater<>> found;
-  for (const Home& home :
-       wants_pages ? call.pager.homes_paging(ids) : call.watch.active_incidents()) {
+  const auto may_have_any = [&](const Home& home) {
+    if (teams.empty() || call.pager.may_have_unattended(home)) return true;
+    const std::set<std::string>& owners = call.watch.owners_in(home, call.setup);
+    return owners.contains("") || share_a_name(owners, teams);
+  };
+  std::vector<Home> homes;
+  if (wants_pages) {
+    homes = call.pager.homes_paging(ids);
+  } else {
+    std::ranges::copy_if(call.watch.active_incidents(), std::back_inserter(homes), may_have_any);
+  }
+  for (const Home& home : homes) {
     for (WatchedAlert* alert : call.watch.alerts_in(home).shown) {
       if (!is_of_teams(*alert) && !call.pager.may_have_unattended(home)) continue;
       const AssessedAlert one{alert, alert->assess(moment)};

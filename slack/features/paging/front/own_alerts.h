@@ -1,7 +1,6 @@
 // Selects and orders the firing alerts that concern one person.
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -9,18 +8,6 @@
 #include "slack/features/paging/front/request.h"
 
 namespace slack::paging {
-
-// Finds the teams that own an alert's service, or a policy or a schedule that it pages.
-class AlertOwners {
- public:
-  explicit AlertOwners(OnCallSetup& setup) : setup_(setup) {}
-
-  [[nodiscard]] std::set<std::string> operator()(const alerts::Routing& routing);
-
- private:
-  OnCallSetup& setup_;
-  std::map<std::string, std::string> owners_;  // By shared key.
-};
 
 enum class OwnAlerts {
   kPages,  // A page waits for the caller's answer.

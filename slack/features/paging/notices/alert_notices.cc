@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/domain/oncall/duties.h"
 #include "slack/domain/oncall/entries/zone.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
@@ -52,9 +53,8 @@ Notice::Via route_of_digest(FeatureContext& context, const DigestTopic& topic,
 std::string home_zone_of(FeatureContext& context, OnCallSetup& setup, const std::string& person) {
   std::string zone = users::zone_of(context, person);
   if (!zone.empty()) return zone;
-  for (const std::string& name : setup.names(kScheduleKeys)) {
-    const auto schedule = setup.schedule(name);
-    if (schedule && std::ranges::contains(schedule->people(), person)) return schedule->zone;
+  for (const std::string& name : schedules_naming(setup, person)) {
+    if (const auto schedule = setup.schedule(name)) return schedule->zone;
   }
   return "UTC";
 }

@@ -17,7 +17,8 @@ namespace {
 constexpr std::string_view kToldDutiesPath = "told";
 constexpr std::string_view kUncoveredDutiesPath = "uncovered";
 constexpr std::chrono::seconds kDutiesSettleIn{15};  // Edits in a row make one notice.
-constexpr std::chrono::hours kTimeToFindCover{1};    // After colleagues have been asked.
+constexpr std::chrono::seconds kDutyBatchLasts{2};
+constexpr std::chrono::hours kTimeToFindCover{1};  // After colleagues have been asked.
 
 // After a partition, each side may have told the person something else.
 std::vector<DutyChange> changes_since(OnCallSetup& setup, const std::vector<DutyTimes>& told,
@@ -118,6 +119,7 @@ bool DutyWatch::changed(const work::Change& change) {
   const auto is_in = [&](std::string_view family) {
     return key.starts_with(users::config_key_of(family, ""));
   };
+  if (!documents::kDuties.has(key)) batch_.reset();
   if (documents::kDuties.has(key)) {
     has_records_ = true;
     unsent_.wait_until(name, context_.now().steady);
@@ -171,9 +173,10 @@ std::optional<crdt::Instant> DutyWatch::tick() {
   auto deadline = unread_.run([this](const EntryId& id) { read_entry(id, unread_.at(id)); });
   keep_earliest(deadline, unsent_.run([this](const std::string& user) { send(user); }));
   keep_earliest(deadline, ends_.tick());
-  std::optional<Batch> batch;
+  if (batch_ && std::chrono::abs(context_.cluster_time() - batch_->now) > kDutyBatchLasts)
+    batch_.reset();
   keep_earliest(deadline, people_.run([&](const std::string& user) {
-    examine(batch ? *batch : batch.emplace(context_), user);
+    examine(batch_ ? *batch_ : batch_.emplace(context_), user);
   }));
   return deadline;
 }

@@ -36,7 +36,7 @@ class DutyWatch final : public work::Worker {
     std::set<EntryId> uses{};  // A policy's teams, and the schedules whose backup it notifies.
   };
 
-  // What the people of one pass share.
+  // What the people who are examined at about the same time share.
   struct Batch {
     explicit Batch(FeatureContext& context) : setup(context) {}
 
@@ -68,6 +68,7 @@ class DutyWatch final : public work::Worker {
   // had their duties since the cluster's first setup, or since before an upgrade.
   std::set<std::string> concerned_;
   bool has_records_ = false;
+  std::optional<Batch> batch_;
 };
 
 }  // namespace slack::paging

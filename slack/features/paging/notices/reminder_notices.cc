@@ -77,9 +77,9 @@ bool ReminderNotices::reached(work::Queue<Key>& queue, const Key& key, crdt::Wal
 
 void ReminderNotices::examine(const ChannelId& id) {
   if (!has_people_without_slack()) return;
-  const auto document = context_.copy_of(id.incident_key());
+  const auto document = context_.document(id.incident_key());
   if (!document) return incidents_.wait_until(id, context_.now().steady + work::kRepairWait);
-  const ReadIncident read(context_, id, *document);
+  const ReadIncident read(context_, id, **document);
   DueNotices due;
   for (const auto& some : {reminder_notices_of(read.view()), review_notices_of(read.view())}) {
     for (const DueNotice& notice : some) {

@@ -6,7 +6,9 @@
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/pages/page_text.h"
+#include "slack/runtime/derived/settings_copy.h"
 
 namespace slack::paging {
 namespace {
@@ -69,7 +71,14 @@ std::set<std::string> former_incidents(const alerts::AlertRecord& record) {
 }
 
 const alerts::Routing& WatchedAlert::route(const alerts::AlertConfig& config) {
-  if (!routing) routing = alerts::routing_of(record, config);
+  if (!routing) {
+    routing = alerts::routing_of(record, config);
+  } else if (is_route_outdated) {
+    alerts::Routing present = alerts::routing_of(record, config);
+    is_rerouted |= present != *routing;
+    routing = std::move(present);
+  }
+  is_route_outdated = false;
   return *routing;
 }
 
@@ -82,7 +91,7 @@ const alerts::AlertConfig* AlertWatch::config() {
   latest_config_ = alerts::latest_config(context_);
   const std::uint64_t generation = alerts::config_generation(context_);
   if (std::exchange(routed_generation_, generation) != generation) {
-    for (auto& [key, alert] : alerts_) alert.routing.reset();
+    for (auto& [key, alert] : alerts_) alert.is_route_outdated = true;
     policies_.clear();
   }
   return latest_config_;
@@ -108,14 +117,17 @@ std::set<Home> AlertWatch::changed(const std::string& key) {
       unread_keys_.insert(key);
       index_.add({incident, key});
       for (const std::string& former : former_incidents(*record)) index_.add({former, key});
-      context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
+      if (const auto home = Home::from_name(incident)) set_active(*home, true);
     }
   }
   std::set<Home> incidents;
   for (const std::string& name : names) {
     if (const auto id = Home::from_name(name)) incidents.insert(*id);
   }
-  for (const Home& home : incidents) policies_.erase(home);
+  for (const Home& home : incidents) {
+    policies_.erase(home);
+    owners_.erase(home);
+  }
   return incidents;
 }
 
@@ -165,9 +177,18 @@ IncidentAlerts AlertWatch::alerts_in(const Home& incident) {
 }
 
 void AlertWatch::set_active(const Home& incident, bool is_active) {
-  const std::string row = std::string(kActiveRowPrefix) + incident.name();
-  if (is_active) return context_.local_rows().put(row, "");
-  context_.local_rows().erase(row);
+  if (active_incidents().contains(incident) != is_active) {
+    const std::string row = std::string(kActiveRowPrefix) + incident.name();
+    if (is_active) {
+      context_.local_rows().put(row, "");
+      active_.value().insert(incident);
+    } else {
+      context_.local_rows().erase(row);
+      active_.value().erase(incident);
+    }
+  }
+  if (is_active) return;
+  owners_.erase(incident);
   for (const alerts::AlertIndex::Row& one : index_.rows_of(incident)) {
     // An alert that has moved may be waiting for a page in its new incident.
     const auto known = alerts_.find(one.key);
@@ -182,11 +203,11 @@ void AlertWatch::set_active(const Home& incident, bool is_active) {
   }
 }
 
-std::vector<Home> AlertWatch::active_incidents() const {
-  std::vector<Home> incidents;
+const std::set<Home>& AlertWatch::active_incidents() {
+  if (active_) return *active_;
+  std::set<Home>& incidents = active_.emplace();
   context_.local_rows().scan(kActiveRowPrefix, {}, [&](crdt::BytesView row, const auto&) {
-    if (const auto id = Home::from_name(row.substr(kActiveRowPrefix.size())))
-      incidents.push_back(*id);
+    if (const auto id = Home::from_name(row.substr(kActiveRowPrefix.size()))) incidents.insert(*id);
     return true;
   });
   return incidents;
@@ -242,6 +263,18 @@ const std::set<std::string>& AlertWatch::policies_in(const Home& home) {
   for (WatchedAlert* alert : alerts_in(home).shown)
     all.merge(std::set(alert->route(*latest_config_).policies));
   return policies_[home] = std::move(all);
+}
+
+const std::set<std::string>& AlertWatch::owners_in(const Home& home, oncall::OnCallSetup& setup) {
+  const std::uint64_t generation = derived<SettingsCopy>(context_).generation;
+  if (std::exchange(owners_generation_, generation) != generation) owners_.clear();
+  if (const auto known = owners_.find(home); known != owners_.end()) return known->second;
+  std::set<std::string> all;
+  for (WatchedAlert* alert : alerts_in(home).shown) {
+    const std::set<std::string> owners = owners_of(alert->route(*latest_config_), setup);
+    all.insert_range(owners.empty() ? std::set<std::string>{""} : owners);
+  }
+  return owners_[home] = std::move(all);
 }
 
 std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
@@ -311,6 +344,17 @@ bool AlertWatch::describe(FoundPage& found) {
                std::max(now.around().now, page.start.at), page.ended_windows) != nullptr;
   };
   return is_needed || !members.is_complete || !std::ranges::all_of(unknown, is_held);
+}
+
+std::set<std::string> owners_of(const alerts::Routing& routing, oncall::OnCallSetup& setup) {
+  oncall::Teams teams(setup);
+  std::set<std::string> owners{teams.owner_of(oncall::kServiceKeys, routing.service)};
+  for (const std::string& policy : routing.policies) {
+    for (const std::string_view family : {oncall::kPolicyKeys, oncall::kScheduleKeys})
+      owners.insert(teams.owner_of(family, policy));
+  }
+  owners.erase("");
+  return owners;
 }
 
 bool is_stale_alert(const AssessedAlert& one) {

@@ -22,6 +22,9 @@ struct WatchedAlert {
   std::optional<crdt::Instant> needs_page_since{};
   bool is_unsaved = false;  // The record has collected something that its document lacks.
 
+  bool is_route_outdated = false;  // The configuration has changed since `routing` was set.
+  bool is_rerouted = false;        // `routing` has changed since the pager last looked.
+
   // Both set `routing`.
   const alerts::Routing& route(const alerts::AlertConfig& config);
   [[nodiscard]] alerts::Assessment assess(const alerts::Moment& moment);
@@ -62,7 +65,7 @@ class AlertWatch {
 
   // An incident is active while it has a firing alert, or pages for one. That survives a restart.
   void set_active(const Home& incident, bool is_active);
-  [[nodiscard]] std::vector<Home> active_incidents() const;
+  [[nodiscard]] const std::set<Home>& active_incidents();
 
   // Returns the keys of all firing alerts, and possibly of some closed ones.
   [[nodiscard]] const std::set<std::string>& firing_keys();
@@ -75,6 +78,9 @@ class AlertWatch {
   // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
   // is only called that.
   [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
+  // Returns the owners_of() all alerts of the home, with "" if one has none. REQUIRES config().
+  [[nodiscard]] const std::set<std::string>& owners_in(const Home& home,
+                                                       oncall::OnCallSetup& setup);
   // Whether an alert with Routing::lacks_route() fires.
   [[nodiscard]] bool has_unrouted_alert();
 
@@ -96,11 +102,19 @@ class AlertWatch {
   // The keys of `alerts_` by the alerts' names, and the firing keys that may not be among them.
   std::map<std::string, std::set<std::string>> keys_by_name_;
   std::set<std::string> unread_keys_;
-  // What the alerts of a home can page. An entry lasts until they are next read or routed.
+  // What the alerts of a home can page, and who owns them. An entry lasts until they or the
+  // settings change.
   std::map<Home, std::set<std::string>> policies_;
+  std::map<Home, std::set<std::string>> owners_;
+  std::uint64_t owners_generation_ = 0;
+  std::optional<std::set<Home>> active_;  // A copy of the rows.
   bool has_all_keys_ = false;
   alerts::FutureTimes future_times_;
 };
+
+// Returns the teams that own an alert's service, or a policy or a schedule that it pages.
+[[nodiscard]] std::set<std::string> owners_of(const alerts::Routing& routing,
+                                              oncall::OnCallSetup& setup);
 
 // Returns the incidents that have pages of the alert's firing, and no longer show it. REQUIRES a
 // listing.

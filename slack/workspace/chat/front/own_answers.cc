@@ -168,8 +168,8 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     return is_own(home, page) && (!is_declared || acknowledge != nullptr || page.escalating()) &&
            is_certain(home, page);
   };
-  const auto reply = answer_pages_in(request, session.services().shared.pages->homes(), is_meant,
-                                     command, is_certain);
+  const auto homes = homes_to_answer(*session.services().shared.pages, sender.user_id, command);
+  const auto reply = answer_pages_in(request, homes, is_meant, command, is_certain);
   if (!reply && has_later_page) return offer_to_answer_now(command);
   if (!reply) {
     const bool is_unexplained = has_other_pages || (would_guess && acknowledge != nullptr &&
@@ -178,7 +178,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     if ((has_none_to_pass && !is_reassignment(command)) || (is_declared && !is_unexplained))
       return std::nullopt;
     if (has_none_to_pass && !would_guess) return offer_page_instead(command, *new_page);
-    note_idle_answer(request, session.services().shared.pages->homes(), is_meant, command);
+    note_idle_answer(request, homes, is_meant, command);
     if (would_guess || may_lack_pages(session.context()))
       return point_to_page_link(session, command, has_other_pages);
   }

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/incident/links/touches.h"
 #include "slack/domain/incident/model/history.h"
 #include "slack/domain/incident/notices/notices.h"
 #include "slack/domain/incident/settings/store.h"
@@ -48,7 +49,7 @@ class IncidentWatch final : public work::Worker {
   }
 
   bool changed(const work::Change& change) override {
-    const auto [key, row] = change;
+    const auto& [key, row, touch] = change;
     if (key.starts_with(documents::kActivityRecords)) return add_activity(key, row);
     if (key.starts_with(kSettingsDocument)) {
       scanned_until_ = "";  // Reminders, announcements and statuses may all have changed.
@@ -56,9 +57,17 @@ class IncidentWatch final : public work::Worker {
     }
     const auto id = ChannelId::from_key(key);
     if (!id) return true;
-    WatchedIncident* incident = watch(*id);
-    if (incident != nullptr) incident->changed(row, documents::kIncident.has(key));
-    return incident != nullptr;
+    const bool is_incident = documents::kIncident.has(key);
+    const auto report = [&](const ChannelId& one, bool may_have_merge_report) {
+      WatchedIncident* incident = watch(one);
+      if (incident == nullptr) return false;
+      incident->changed(change.row, is_incident);
+      incident->memory().may_have_merge_report |= may_have_merge_report;
+      return true;
+    };
+    const auto earlier = is_incident ? open_predecessor(context_, *id, change) : std::nullopt;
+    return (!earlier || report(*earlier, true)) &&
+           report(*id, is_incident && may_follow_partition(context_, *id, change));
   }
 
   std::optional<crdt::Instant> tick() override {
@@ -137,7 +146,8 @@ class IncidentWatch final : public work::Worker {
       const Incident incident = read_incident(*document, *id);
       shared_.directory.update(*id, *document, incident, settings_of(context_).statuses,
                                context_.slack_time());
-      if (incident.open() || !open_public_incidents(context_, *id, *document).empty()) watch(*id);
+      if (!incident.open() && open_public_incidents(context_, *id, *document).empty()) continue;
+      if (WatchedIncident* open = watch(*id)) open->memory().may_have_merge_report = true;
     }
   }
 

@@ -138,9 +138,12 @@ void collect_activities(Turn& turn, std::vector<ChatNotice>& notices) {
 }
 
 void collect_merges(Turn& turn, std::vector<ChatNotice>& notices) {
+  bool& may_have_report = turn.handle.memory.may_have_merge_report;
+  if (!may_have_report) return;
   std::vector<ChatNotice> found;
   for (DueNotice& one : merge_notices_of(turn.view()))
     found.push_back(chat_notice_of(turn, std::move(one)));
+  may_have_report = !found.empty() || !turn.incident.channel;
   const auto is_new = [&](const ChatNotice& one) {
     return one.is_merge_report && !turn.record.covered.contains(one.id);
   };

@@ -54,6 +54,7 @@ struct Memory {
   bool creator_checked = false;
   bool name_taken = false;
   bool needs_ascii_name = false;
+  bool may_have_merge_report = false;            // See incident::may_follow_partition().
   std::optional<crdt::Instant> merge_report_at;  // Set while the report has news.
 };
 

@@ -20,7 +20,7 @@ class DocumentStoreTest : public tests::ComponentTest {
   bool write(const std::string& key, const std::string& path, std::uint64_t seq) {
     crdt::CachedDocument& entry = *documents.load(txn, key).value();
     const crdt::Delta delta = tests::delta_writing(entry.document, path, "v");
-    return documents.apply(txn, key, entry, delta, tests::kOwnEpoch, seq);
+    return documents.apply(txn, key, entry, delta, tests::kOwnEpoch, seq).has_value();
   }
 
   crdt::CorruptionTracker corruption;

@@ -40,9 +40,9 @@ int count_remembered(int keys) {
   return remembered;
 }
 
-TEST(KeyMemo, GrowsForKeysInUseUpToItsLimit) {
-  EXPECT_GT(count_remembered(200), 180);
-  EXPECT_LE(count_remembered(20'000), crdt::KeyMemo::kSlotsMax);
+TEST(KeyMemo, KeepsEveryKeyUpToItsLimit) {
+  EXPECT_EQ(count_remembered(200), 200);
+  EXPECT_LE(count_remembered(20'000), crdt::KeyMemo::kKeysMax);
 }
 
 }  // namespace

@@ -132,6 +132,19 @@ TEST_F(ApiMergeReport, AWithdrawnIncidentComesBackWithItsFields) {
   EXPECT_EQ(restored["lead"]["id"], "U2");
 }
 
+// The side that has reopened the incident gets only the next one's document.
+TEST_F(ApiMergeReport, AReopeningIsToldHoweverLongThePartitionHasLasted) {
+  team.ir("resolve");
+  team.run(15s);
+  team.split_off(2);
+  team.ir("reopen");
+  team.run(15s);
+  team.ir("declare Again", "U2", 2);
+  team.run(60s);
+  heal();
+  EXPECT_THAT(team.posts("merge"), ElementsAre(HasSubstr("has a later incident")));
+}
+
 TEST_F(ApiMergeReport, ReopeningBesideTheNextDeclarationIsTold) {
   team.ir("resolve");
   team.run(5s);

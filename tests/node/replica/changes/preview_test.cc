@@ -1,5 +1,7 @@
 // A change is previewed against the stored alerts.
 #include "tests/node/replica/services/shop.h"
+#include "tests/support/case_count.h"
+#include "tests/support/crdt/choices.h"
 
 namespace tests::paging {
 namespace {
@@ -88,6 +90,78 @@ TEST(ChangePreview, NamesNoPrivateAlertAndHidesItsCountFromAManager) {
   EXPECT_THAT(effects_of(team, file, {team.sign_in_from_slack("U2")}), IsEmpty());
   EXPECT_THAT(effects_of(team, R"({"alerts": {}})"),
               ElementsAre("1 urgent alert of shop would no longer be private"));
+}
+
+// A playbook that pages makes a preview try every alert. This one matches none.
+TEST(ChangePreview, TryingOnlyTheAffectedAlertsFindsTheSameEffects) {
+  Shop team(R"({"services": {"a": {"policy": "checkout"}, "b": {"policy": "managers"},
+      "c": {"policy": "checkout", "routes": [{"match": {"env": "test"}, "service": "b"}]}},
+      "alerts": {"rules": [{"service": {"label": "app"}}]}})");
+  std::size_t effects = 0;
+  SeededChoices choices(1);
+  const auto any = [&](const std::vector<std::string>& all) {
+    return all[choices.below(all.size())];
+  };
+  const auto any_policy = [&] { return any({"checkout", "managers", "none"}); };
+  for (int step = 0; step < case_count(60, 600); ++step) {
+    const std::string key = "Disk" + std::to_string(choices.below(12));
+    if (choices.percent(20)) team.trigger(key);
+    std::ignore = team.call(
+        "POST", "/alerts/generic",
+        {{"key", key},
+         {"title", key},
+         {"severity", "error"},
+         {"status", any({"firing", "resolved"})},
+         {"labels", {{"app", any({"a", " B", "c", "P-d"})}, {"env", any({"test", "prod"})}}}});
+    json file;
+    if (choices.percent(30)) {
+      const json notify = json::array({{{"person", any({"U1", "U3"})}}});
+      file["policies"][any_policy()] = {{"delay", any({"10m", "2h"})},
+                                        {"steps", json::array({{{"notify", notify}}})}};
+    } else {
+      json& service =
+          file["services"][any({"a", "b", "c", "p-d", "shop"})] = {{"policy", any_policy()}};
+      if (choices.percent(20)) service["trial"] = true;
+    }
+    const std::vector<std::string> found = effects_of(team, file.dump());
+    json wide = file;
+    wide["playbooks"]["unused"] = {{"match", {{"service", "none"}}}, {"page", "managers"}};
+    ASSERT_EQ(found, effects_of(team, wide.dump())) << file;
+    effects += found.size();
+    if (choices.percent(30)) team.write("POST", "/configuration", file);
+  }
+  EXPECT_GT(effects, 20);
+}
+
+// Such a file takes many parts, and the peer answers other requests between them.
+TEST(ChangePreview, ALargeFileIsPlannedInPartsAndStoredWhole) {
+  Shop team;
+  json file;
+  for (int number = 0; number < 1500; ++number)
+    file["people"]["p" + std::to_string(number)] = {{"contacts", {{{"webhook", true}}}}};
+  file["people"]["p999"]["zone"] = "Mars/Olympus";
+  EXPECT_EQ(team.call("POST", "//apply", file).status, 400);
+  EXPECT_FALSE(team.read("/configuration?section=people")["value"].contains("p0"));
+  file["people"]["p999"].erase("zone");
+  EXPECT_EQ(team.write("POST", "//apply", file)["changes"].size(), 1500);
+  EXPECT_THAT(team.write("POST", "//apply", file)["changes"], IsEmpty());
+}
+
+TEST(ChangePreview, AStreamOfSmallChangesDoesNotPutOffALargeFile) {
+  Shop team;
+  json file;
+  for (int number = 0; number < 1500; ++number)
+    file["people"]["p" + std::to_string(number)] = {{"contacts", {{{"webhook", true}}}}};
+  const auto exchange = team.cluster.submit(0, team.request("POST", "//apply", file, {}));
+  int edits = 0;
+  for (; edits < 30 && team.cluster.reply(0, exchange) == nullptr; ++edits) {
+    const json edit{{"people", {{"U1", {{"name", "Ann " + std::to_string(edits)}}}}}};
+    team.cluster.submit(0, team.request("POST", "/configuration", edit, {}));
+    team.cluster.pass(1ms);
+  }
+  EXPECT_GT(edits, 1);
+  ASSERT_NE(team.cluster.reply(0, exchange), nullptr);
+  EXPECT_EQ(team.cluster.reply(0, exchange)->status, 200);
 }
 
 }  // namespace

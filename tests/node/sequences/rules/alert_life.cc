@@ -134,6 +134,7 @@ bool AlertLife::renew(World& world) {
 // Escalating ends the hold and rings the next step, but not its author (rule 8).
 bool AlertLife::escalate(World& world, const Event& event) {
   if (!round_ || !round_->has_next_step()) return false;
+  if (event.verb == Verb::kEscalate && !round_->has_others_ahead(world, event.who)) return false;
   hold_.reset();
   rung_for_ = severity_;
   if (event.verb == Verb::kEscalateToDatabase) {

@@ -73,12 +73,16 @@ bool Round::has_found_someone(const World& world) const {
 }
 
 // Rule 1. The policy's steps, and then the fallback. A step without people is skipped at once.
+bool Round::has_others_ahead(const World& world, const Person& but) const {
+  return std::ranges::any_of(places_ | std::views::drop(people_.size()),
+                             [&](const std::string& place) {
+                               const Person person = person_in(world, place);
+                               return !person.empty() && person != but;
+                             });
+}
+
 void Round::begin_next_step(World& world, const Person& skipped) {
-  const bool has_others = std::ranges::any_of(places_ | std::views::drop(people_.size()),
-                                              [&](const std::string& place) {
-                                                const Person person = person_in(world, place);
-                                                return !person.empty() && person != skipped;
-                                              });
+  const bool has_others = has_others_ahead(world, skipped);
   for (next_at_ = kNever; next_at_ == kNever;) {
     if (people_.size() + fallback_steps_ == places_.size()) {
       ran_out_at_ = world.now;

@@ -35,6 +35,8 @@ class Round {
   [[nodiscard]] Person person_in(const World& world, const std::string& place) const;
   [[nodiscard]] Person next_person(const World& world) const;
   [[nodiscard]] bool has_next_step() const { return people_.size() < places_.size(); }
+  // Whether a step that has not begun has someone else.
+  [[nodiscard]] bool has_others_ahead(const World& world, const Person& but) const;
   // Whether the steps before the fallback had nobody, and now have someone.
   [[nodiscard]] bool has_found_someone(const World& world) const;
   // Whether the latest step is one from put_next().

@@ -57,7 +57,8 @@ TEST(KnownNames, EveryKeyAndShownNameFindsItsEntry) {
       for (auto size = rng.below(4); size > 0; --size) shown += parts.at(rng.below(parts.size()));
       known.push_back({"k" + std::to_string(i), std::string(slack::trim(shown))});
     }
-    for (const auto& [key, shown] : known) {
+    for (const slack::KnownName& name : known) {
+      const auto& [key, shown] = std::tie(name.key, name.shown);
       ASSERT_EQ(slack::key_meant_by(key, known, NameMatch::kBeginning).value(), key);
       const auto found =
           slack::names_meant_by(slack::to_lower(shown), known, NameMatch::kBeginning);

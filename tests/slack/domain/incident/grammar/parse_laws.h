@@ -1,6 +1,7 @@
 // What holds for the result of parse() on any input. The property tests and the fuzzer share it.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,14 +34,17 @@ inline slack::incident::Vocabulary with_paging(slack::incident::Source source) {
                                         {"primary", "secondary"},
                                         {"billing", "checkout", "search"}};
   };
-  vocabulary.shown_names = [](slack::incident::NameKind kind) -> slack::KnownNames {
+  vocabulary.shown_names = [](slack::incident::NameKind kind) -> const slack::KnownNames& {
     using enum slack::incident::NameKind;
-    if (kind == kPerson) return {{"priya-nair", "Priya Nair"}, {"U0TOM0001", "Tom de Vries"}};
-    if (kind == kService)
-      return {{"billing", "Invoices: EU"}, {"checkout", "Checkout API"}, {"search", "Web & App"}};
-    if (kind == kSchedule) return {{"primary", "First line"}, {"secondary", "secondary"}};
-    if (kind == kTeam) return {};
-    return {{"database", "Third line"}, {"managers", "Third line"}, {"payments", "First line"}};
+    static const std::map<slack::incident::NameKind, slack::KnownNames> kNames{
+        {kPerson, {{"priya-nair", "Priya Nair"}, {"U0TOM0001", "Tom de Vries"}}},
+        {kService,
+         {{"billing", "Invoices: EU"}, {"checkout", "Checkout API"}, {"search", "Web & App"}}},
+        {kSchedule, {{"primary", "First line"}, {"secondary", "secondary"}}},
+        {kTeam, {}},
+        {kPolicy,
+         {{"database", "Third line"}, {"managers", "Third line"}, {"payments", "First line"}}}};
+    return kNames.at(kind);
   };
   return vocabulary;
 }

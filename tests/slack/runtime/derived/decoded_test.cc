@@ -1,4 +1,4 @@
-#include "slack/runtime/feature/decoded.h"
+#include "slack/runtime/derived/decoded.h"
 
 #include <gtest/gtest.h>
 

@@ -49,7 +49,7 @@ using DecodedBy = decltype(Decoder<kDecode>::decode({}, {}));
 
 // Fails while the document is corrupt, unless its present version has been decoded before.
 template <auto kDecode>
-[[nodiscard]] Decoded<DecodedBy<kDecode>> decoded(FeatureContext& context, const std::string& key) {
+[[nodiscard]] Decoded<DecodedBy<kDecode>> decoded(DocumentReader& context, const std::string& key) {
   using T = DecodedBy<kDecode>;
   const auto version = context.version(key);
   if (!version) return crdt::Error(version.error());
