@@ -92,6 +92,10 @@ muster_tests(node_slow_test node FILES ${node_files} LINK demo fake_providers LA
 add_dependencies(node_slow_test muster)
 muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
 
+# It replaces operator new to count allocations, so it is a program of its own.
+muster_sources(work_files work)
+muster_tests(work_test work FILES ${work_files} LINK fake_providers LABELS rest)
+
 muster_tests(simulation_smoke_test simulation FILES ${simulation_smoke_files} LINK simulation_core
              LABELS quick)
 muster_tests(simulation_test simulation FILES ${simulation_files} LINK simulation
