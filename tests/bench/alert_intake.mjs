@@ -11,7 +11,7 @@ import { startSinglePeer } from "../browser/support/joined_cluster.mjs";
 import { range } from "./support/numbered.mjs";
 import { listen } from "../browser/support/providers.mjs";
 import { Table, figure } from "./support/table.mjs";
-import { anonymousMebibytes, cpuMicroseconds } from "./support/usage.mjs";
+import { anonymousMebibytes, cpuMicroseconds, untilQuiet } from "./support/usage.mjs";
 
 const WORDS = process.argv.slice(2);
 const ALERTS = Number(WORDS.find(Number) ?? process.env.ALERTS ?? 20_000);
@@ -95,9 +95,13 @@ async function tenths(program, steps, alertsPerStep, step) {
 async function measure(title, program, steps, alertsPerStep, step) {
   notifications = 0;
   const parts = await tenths(program, steps, alertsPerStep, step);
+  const atLastRequest = cpuMicroseconds(program.process);
+  await untilQuiet(program.process);
+  const later = (cpuMicroseconds(program.process) - atLastRequest) / (steps * alertsPerStep);
   const mean = parts.reduce((sum, part) => sum + part) / parts.length;
   table.setRow(title, {
-    "CPU per alert": figure(mean, "µs"),
+    "CPU per alert": figure(mean + later, "µs"),
+    "Of that, after the last request": figure(later, "µs"),
     "Last tenth against first": (parts.at(-1) / parts[0]).toFixed(2),
     Memory: figure(anonymousMebibytes(program.process), "MiB"),
     Notifications: figure(notifications),

@@ -2,18 +2,20 @@
 //
 //   ./run bench company [PART...] [PEOPLE...]
 //
-// The parts are costs, day and reports, and routes if it is named. support/company.mjs describes the
+// The parts are costs, day and delays, and routes if it is named. support/company.mjs describes the
 // company.
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Company, scheduleOf } from "./support/company.mjs";
+import { muster } from "../browser/support/demo.mjs";
+import { Company, companyFile, scheduleOf } from "./support/company.mjs";
 import { SAMPLE_NAMES, largestRequests } from "./support/largest_requests.mjs";
 import { range } from "./support/numbered.mjs";
 import { Table, duration, figure } from "./support/table.mjs";
-import { anonymousMebibytes, cpuMicroseconds } from "./support/usage.mjs";
+import { anonymousMebibytes, cpuMicroseconds, untilQuiet } from "./support/usage.mjs";
 
 const DAY_MS = 20_000;
-const REPORT_READS = 20;
+const REPEATS = 10;
+const DUTIES_SETTLE_MS = 17_000; // A peer tells people of their changed duties that much later.
 const SLOWEST_SHOWN = 15;
 const POLL_MS = 4000;
 // What node/console/pages/home/page.js and node/console/announcer.js read in that time.
@@ -27,19 +29,71 @@ const report = ({ people }, what, text) => table.set(what, figure(people, "peopl
 const edit = ({ peer }, n) =>
   peer.call("POST", "/api/v1/configuration", { schedules: { rota1: scheduleOf(1, n + 1) } });
 
-// The pause lets the peer finish what each request causes.
-async function cpuOfEach(company, title, count, pause, request) {
-  const before = cpuMicroseconds(company.peer);
-  for (const n of range(count)) await request(n).then(() => sleep(pause));
-  const each = (cpuMicroseconds(company.peer) - before) / count / 1000;
-  report(company, `CPU for ${title}`, duration(each));
+// Returns functions of a round's number, by their titles. Each round changes another entry.
+async function requestsIn(company, version) {
+  const { peer, people } = company;
+  const file = companyFile(people, version);
+  const read = (path, session) => async () => {
+    const { response } = await company.request("GET", `/api/v1${path}`, undefined, session);
+    assert.equal(response.status, 200, path);
+  };
+  const save = (section, prefix, change) => (n) => {
+    const name = prefix + n;
+    const entry = { ...file[section][name], ...change?.(n) };
+    return peer.call("POST", "/api/v1/configuration", { [section]: { [name]: entry } });
+  };
+  const [session, incident] = [await company.signIn("u0"), await company.declare("Slow", "s0")];
+  const commands = ["add restart it", "done 1", "note it is better", "status monitoring"];
+  const mistyped = JSON.stringify({ text: "page paymints" });
+  return {
+    "saving one person": save("people", "u"),
+    "saving a service's name": save("services", "s"),
+    "changing a service's policy": save("services", "s", (n) => ({ policy: `p${n + version}` })),
+    "saving one schedule": save("schedules", "rota"),
+    "saving one playbook": save("playbooks", "book"),
+    "one person's duties": read("/people/u2/duties"),
+    "an incident of six commands": (n) => company.runIncident("Errors", `s${n}`, commands),
+    "`page` with an unknown name": () => company.request("POST", `${incident}/commands`, mistyped),
+    "the list of one's teams' alerts": read("/alerts?mine=teams&limit=200", session),
+    "`/directory`": read("/directory"),
+    "`/on-call/hours`": read("/on-call/hours"),
+    // It exits with 1 if it finds a problem.
+    "`muster doctor`": () => muster("doctor", "--config", peer.config).catch(() => {}),
+    "`muster oncall`": () => muster("oncall", "--config", peer.config),
+  };
 }
 
+const repeated = (request) => async () => {
+  for (const n of range(REPEATS)) await request(n);
+};
+const apply = ({ peer, people }, version) =>
+  peer.call("POST", "/apply", companyFile(people, version));
+
+// Each figure is the CPU time until the peer is quiet, without what it uses anyway.
 async function costs(company) {
-  await cpuOfEach(company, "editing one schedule", 20, 500, (n) => edit(company, n));
-  await cpuOfEach(company, "listing 50 alerts", 200, 0, () =>
-    company.peer.call("GET", "/api/v1/alerts?limit=50"),
-  );
+  const { peer } = company;
+  const microsecondsOf = async (work, waitMs, idleShare) => {
+    const [before, began] = [cpuMicroseconds(peer), performance.now()];
+    await work();
+    await sleep(waitMs);
+    await untilQuiet(peer, 500);
+    return cpuMicroseconds(peer) - before - (performance.now() - began) * 1000 * idleShare;
+  };
+  const idleShare = (await microsecondsOf(() => {}, 9500, 0)) / 10e6;
+  const measure = async (title, work, count) => {
+    const waitMs = /saving|changing/.test(title) ? DUTIES_SETTLE_MS : /incident/.test(title) * 6000;
+    const each = (await microsecondsOf(work, waitMs, idleShare)) / count;
+    report(company, `CPU for ${title}`, duration(each / 1000));
+  };
+  await apply(company, 0);
+  await measure("applying the same file", () => apply(company, 0), 1);
+  for (const [title, request] of Object.entries(await requestsIn(company, 1)))
+    await measure(title, repeated(request), REPEATS);
+  await peer.kill();
+  await peer.start();
+  await sleep(DUTIES_SETTLE_MS);
+  await untilQuiet(peer);
+  report(company, "CPU for a start", duration(cpuMicroseconds(peer) / 1000));
 }
 
 // One person in a hundred has the home screen open.
@@ -72,20 +126,19 @@ async function day(company) {
   report(company, "The slowest page on that day", duration(delay));
 }
 
-// Each report is read many times in a row, so that alerts arrive during every stage of it.
-async function reports(company) {
+// Each request is repeated, so that alerts arrive during every stage of it.
+async function delays(company) {
   await company.addProbes();
-  await sleep(5000); // The peer assesses all alerts again after that change.
-  for (const path of ["/health", "/directory", "/on-call/warnings"]) {
-    const read = async () => {
-      for (let n = 0; n < REPORT_READS; ++n) {
-        const { response } = await company.request("GET", `/api/v1${path}`);
-        assert.equal(response.status, 200, path);
-      }
-    };
-    const delay = await company.longestDelayDuring(read());
-    report(company, `The slowest page during \`${path}\``, duration(delay));
-  }
+  await untilQuiet(company.peer);
+  const delayDuring = async (title, work) =>
+    report(company, `The slowest page during ${title}`, duration(await company.longestDelayDuring(work)));
+  const requests = Object.values(await requestsIn(company, 2));
+  const oneByOne = async () => {
+    for (const request of requests) await repeated(request)();
+  };
+  await delayDuring("the requests above", oneByOne());
+  await delayDuring("a file that changes every entry", apply(company, 3));
+  await delayDuring("the same file again", repeated(() => apply(company, 3))());
 }
 
 function filled(path, names) {
@@ -124,12 +177,12 @@ async function routes(company) {
     console.error(`Refused: ${title}: ${status} ${text.replace(/\s+/g, " ").slice(0, 100)}`);
 }
 
-const parts = { costs, day, reports, routes };
+const parts = { costs, day, delays, routes };
 const chosen = (wanted, all) => {
   const given = process.argv.slice(2).filter(wanted);
   return given.length > 0 ? given : all;
 };
-const names = chosen((word) => !Number(word), ["costs", "day", "reports"]);
+const names = chosen((word) => !Number(word), ["costs", "day", "delays"]);
 for (const people of chosen(Number, [200, 2000])) {
   const company = await Company.start(Number(people));
   for (const name of names) await parts[name](company);

@@ -1,15 +1,24 @@
 // One peer with the configuration of a company, for benchmarks.
 //
-// Each team has ten people, a schedule, a policy and a service. Each service has ten firing alerts.
+// Each team has ten people, three absences, a schedule with five overrides, a policy and three
+// services. For 200 people there are 10 playbooks, 300 past incidents, 3,000 past alerts and 50
+// firing ones. tests/work/company.cc builds the same in virtual time.
 import { setTimeout as sleep } from "node:timers/promises";
 import { startSinglePeer } from "../../browser/support/joined_cluster.mjs";
 import { named, range } from "./numbered.mjs";
+import { untilQuiet } from "./usage.mjs";
 import { listen } from "../../browser/support/providers.mjs";
 
 const TEAM_SIZE = 10;
+const SERVICES_PER_TEAM = 3;
+const PAST_ALERTS_PER_SERVICE = 50;
 // So many that no contact gets enough messages to be slowed down.
 const PROBES = 200;
 const PROBE_PAUSE_MS = 50;
+const INDEXED_AFTER_MS = 65_000; // The search index and the read models catch up by then.
+
+const today = Math.floor(Date.now() / 86_400_000);
+const inDays = (days) => new Date((today + days) * 86_400_000).toISOString();
 
 export const membersOf = (team) => range(TEAM_SIZE).map((n) => `u${team * TEAM_SIZE + n}`);
 
@@ -29,6 +38,7 @@ export function companyFile(people, version = 0) {
       name: name("Person", n),
       email: `u${n}@example.com`,
       contacts: [{ webhook: true }],
+      ...(n % TEAM_SIZE >= 7 && { away: [{ start: inDays(n % 10), end: inDays((n % 10) + 7) }] }),
     })),
     teams: named("t", teams, (n) => ({
       name: name("Team", n),
@@ -41,13 +51,18 @@ export function companyFile(people, version = 0) {
       team: `t${n}`,
       steps: [
         { notify: [{ schedule: `rota${n}` }], wait: "1h" },
+        { notify: [{ next: `rota${n}` }], wait: "1h" },
         { notify: [{ team: `t${n}` }], wait: "1h" },
       ],
     })),
-    services: named("s", teams, (n) => ({
+    services: named("s", teams * SERVICES_PER_TEAM, (n) => ({
       name: name("Service", n),
-      team: `t${n}`,
-      policy: `p${n}`,
+      team: `t${n % teams}`,
+      policy: `p${n % teams}`,
+    })),
+    playbooks: named("book", teams / 2, (n) => ({
+      match: { service: `s${n}` },
+      tasks: [name("Check", n), "Tell the customers"],
     })),
     alerts: { rules: [{ service: { label: "service" } }] },
     safeguards: { fallback: "p0" },
@@ -66,11 +81,43 @@ export class Company {
     });
     company.peer = await startSinglePeer({ webhook: { url: company.receiver.url } });
     await company.peer.call("POST", "/apply", companyFile(people));
-    for (const team of range(company.teams)) {
-      await Promise.all(membersOf(team).map((host) => company.report(host, `s${team}`, "firing")));
-    }
-    await sleep(10_000);
+    for (const team of range(company.teams)) await company.#addPast(team);
+    for (const n of range(people / 4)) await company.report(`errors${n}`, `s${n}`, "firing");
+    await sleep(INDEXED_AFTER_MS);
+    await untilQuiet(company.peer);
     return company;
+  }
+
+  async #addPast(team) {
+    const post = (path, body) => this.peer.call("POST", `/api/v1${path}`, body);
+    for (const [day, person] of membersOf(team).slice(0, 5).entries()) {
+      const shift = { person, start: inDays(day + 20), end: inDays(day + 21) };
+      await post(`/schedules/rota${team}/overrides`, shift);
+    }
+    for (const n of range(15)) await this.runIncident(`Outage ${n}`, `s${team}`, []);
+    for (const service of range(SERVICES_PER_TEAM).map((n) => `s${team + n * this.teams}`)) {
+      const startsAt = new Date().toISOString();
+      for (const status of ["firing", "resolved"]) {
+        const alerts = range(PAST_ALERTS_PER_SERVICE).map((n) => ({
+          ...{ status, startsAt },
+          ...(status === "resolved" && { endsAt: new Date().toISOString() }),
+          labels: { alertname: "Disk", severity: "error", instance: `host${n}`, service },
+        }));
+        await post("/alerts/alertmanager", { groupKey: service, alerts });
+      }
+    }
+  }
+
+  // Returns the incident's path.
+  async declare(title, service) {
+    const opened = await this.peer.call("POST", "/api/v1/incidents", { title, service });
+    return `/api/v1/incidents/${(opened.incident ?? opened).id}`;
+  }
+
+  async runIncident(title, service, commands) {
+    const path = await this.declare(title, service);
+    for (const text of commands) await this.peer.call("POST", `${path}/commands`, { text });
+    await this.peer.call("PATCH", path, { phase: "resolved" });
   }
 
   report(key, service, status) {
