@@ -1,14 +1,19 @@
 #include "node/admin/previews.h"
 
+#include <map>
+#include <string>
 #include <tuple>
 #include <utility>
 
+#include "crdt/base/hash64.h"
 #include "node/admin/apply.h"
 #include "node/admin/apply_review.h"
 #include "slack/domain/changes/unpageable.h"
+#include "slack/domain/oncall/overrides.h"
 #include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/long_work.h"
+#include "slack/runtime/feature/packed.h"
 
 namespace node {
 namespace {
@@ -16,9 +21,26 @@ namespace {
 // The last one runs without a pause, or a stream of small changes could put it off for ever.
 constexpr int kPreviewAttemptsMax = 4;
 
+// A usual step works out a schedule, both before and after the change.
+constexpr std::size_t kPreviewStepCost = 3 * slack::Budget::kItem;
+
+// Handoffs write to the same documents, and must not make a preview start again.
+struct OverrideChanges : slack::Follower {
+  OverrideChanges() : Follower(slack::documents::kSchedule.prefix) {}
+
+  void update(const std::string& key, const crdt::Document& document) {
+    const auto overrides = slack::oncall::stored_overrides(document);
+    const std::uint64_t hash = overrides.empty() ? 0 : crdt::hash64(slack::pack(overrides));
+    if (std::exchange(hashes[key], hash) != hash) ++generation;
+  }
+
+  std::map<std::string, std::uint64_t> hashes;
+  std::uint64_t generation = 0;
+};
+
 std::uint64_t previewed_generation(AdminContext& context) {
   return slack::derived<slack::SettingsCopy>(context.documents).generation +
-         slack::generation_of<slack::documents::kSchedule.prefix>(context.documents);
+         slack::derived<OverrideChanges>(context.documents).generation;
 }
 
 }  // namespace
@@ -68,7 +90,7 @@ crdt::Result<std::shared_ptr<Preview>> preview_change(AdminContext& context,
   // Most of the first steps are short, and an edit of one entry should not have to queue.
   if (slack::Budget first; preview->advance(first, slack::Budget::kItem / 2)) return preview;
   auto rest = [preview, http = request.http](AdminContext& later, slack::Budget& budget) {
-    if (preview->is_current(later) && !preview->advance(budget, slack::Budget::kItem)) return false;
+    if (preview->is_current(later) && !preview->advance(budget, kPreviewStepCost)) return false;
     budget.spend(slack::Budget::kTurn);
     later.preview = preview;
     std::ignore = serve_admin(later, http);

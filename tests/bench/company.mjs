@@ -137,7 +137,8 @@ async function delays(company) {
     for (const request of requests) await repeated(request)();
   };
   await delayDuring("the requests above", oneByOne());
-  await delayDuring("a file that changes every entry", apply(company, 3));
+  const withAftermath = apply(company, 3).then(() => sleep(DUTIES_SETTLE_MS + 5000));
+  await delayDuring("a file that changes every entry", withAftermath);
   await delayDuring("the same file again", repeated(() => apply(company, 3))());
 }
 

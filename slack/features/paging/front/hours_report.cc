@@ -1,8 +1,11 @@
 #include "slack/features/paging/front/hours_report.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <memory>
 #include <set>
+#include <utility>
 
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
@@ -11,6 +14,7 @@
 #include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/typed_names.h"
 #include "slack/features/paging/front/schedule_api.h"
+#include "slack/features/paging/front/setup_report.h"
 
 namespace slack::paging {
 namespace {
@@ -62,54 +66,77 @@ std::string hours_csv(OnCallSetup& setup, const std::map<std::string, PersonHour
   return csv;
 }
 
+class HoursReport final : public SetupReport {
+ public:
+  // Without a name, it covers all schedules.
+  HoursReport(const OnCallRequest& call, Interval range, std::string only)
+      : SetupReport(call), range_(std::move(range)), only_(std::move(only)) {
+    steps.for_each([this] { return names(); }, std::bind_front(&HoursReport::add, this));
+  }
+
+  RouteResponse response() override {
+    if (is_missing_) return error_response(404, "there is no schedule " + quote_typed(only_));
+    if (setup.incomplete()) return error_response(503, kRepairingSchedule);
+    const std::string file = "on-call-hours-" + timestamp_text(range_.first).substr(0, 10) + ".csv";
+    return {200,
+            "text/csv; charset=utf-8",
+            hours_csv(setup, people_, range_),
+            {{"Content-Disposition", "attachment; filename=\"" + file + '"'}}};
+  }
+
+ private:
+  std::set<std::string> names() {
+    if (!only_.empty()) return {only_};
+    std::set<std::string> all(std::from_range, setup.names(kScheduleKeys));
+    all.insert_range(schedules_with_past(setup));
+    return all;
+  }
+
+  void add(const std::string& name) {
+    const auto present = setup.schedule(name);
+    Schedule schedule = present.value_or(Schedule());
+    add_past(setup, name, schedule);
+    is_missing_ = !present && schedule.past.empty() && !only_.empty();
+    for (const Shift& shift : shifts_by_person(
+             shifts_between(schedule, setup.peer().utc_offset, range_.first, range_.second))) {
+      const std::string& person = shift.people.front();
+      const std::string& own_zone = setup.people().profile(person).zone;
+      PersonHours& one =
+          people_.try_emplace(person, PersonHours{own_zone.empty() ? schedule.zone : own_zone})
+              .first->second;
+      one.schedules.insert(name);
+      one.shifts.emplace_back(shift.start, shift.end);
+    }
+  }
+
+  Interval range_;
+  std::string only_;
+  bool is_missing_ = false;
+  std::map<std::string, PersonHours> people_;
+};
+
 }  // namespace
 
-RouteResponse get_on_call_hours(const OnCallRequest& call) {
+void get_on_call_hours(const OnCallRequest& call, const Respond& respond) {
   using namespace std::chrono;
-  const PeerView& peer = call.setup.peer();
+  static constexpr LongKind kHoursReports{"this peer is writing too many reports; try again",
+                                          LongKind::Order::kOneByOne};
+  const auto refuse = [&](const std::string& why) { respond(error_response(400, why)); };
   const auto month_of = [](crdt::WallTime time, int later) {
     const year_month_day day(sys_days(floor<days>(time.time_since_epoch())));
     return crdt::WallTime(
         sys_days((day.year() / day.month() + months(later)) / 1).time_since_epoch());
   };
-  const auto from = time_in_query(call, "from", month_of(peer.now, -1));
-  if (!from) return error_response(400, from.error().message);
+  const auto from = time_in_query(call, "from", month_of(call.setup.peer().now, -1));
+  if (!from) return refuse(from.error().message);
   const auto to = time_in_query(call, "to", month_of(*from, 1));
-  if (!to) return error_response(400, to.error().message);
+  if (!to) return refuse(to.error().message);
   if (*to <= *from || *to - *from > kCalendarSpanMax)
-    return error_response(400, "to: expected a time within 100 days after `from`");
+    return refuse("to: expected a time within 100 days after `from`");
   const auto key = entry_key(call.context, kScheduleKeys, call.request.query.at("schedule"));
-  if (!key) return error_response(400, "schedule: " + key.error().message);
-  std::set<std::string> names{*key};
-  if (key->empty()) {
-    names.clear();
-    names.insert_range(call.setup.names(kScheduleKeys));
-    names.insert_range(schedules_with_past(call.setup));
-  }
-  std::map<std::string, PersonHours> people;
-  for (const std::string& name : names) {
-    const auto present = call.setup.schedule(name);
-    Schedule schedule = present.value_or(Schedule());
-    add_past(call.setup, name, schedule);
-    if (!present && schedule.past.empty() && !key->empty())
-      return error_response(404, "there is no schedule " + quote_typed(name));
-    for (const Shift& shift :
-         shifts_by_person(shifts_between(schedule, peer.utc_offset, *from, *to))) {
-      const std::string& own_zone = call.setup.people().profile(shift.people.front()).zone;
-      PersonHours& one = people
-                             .try_emplace(shift.people.front(),
-                                          PersonHours{own_zone.empty() ? schedule.zone : own_zone})
-                             .first->second;
-      one.schedules.insert(name);
-      one.shifts.emplace_back(shift.start, shift.end);
-    }
-  }
-  if (call.setup.incomplete()) return missing_schedule(call);
-  const std::string file = "on-call-hours-" + timestamp_text(*from).substr(0, 10) + ".csv";
-  return {200,
-          "text/csv; charset=utf-8",
-          hours_csv(call.setup, people, {*from, *to}),
-          {{"Content-Disposition", "attachment; filename=\"" + file + '"'}}};
+  if (!key) return refuse("schedule: " + key.error().message);
+  SetupReport::send(std::make_shared<HoursReport>(call, Interval(*from, *to), *key), kHoursReports,
+                    respond);
 }
 
 }  // namespace slack::paging

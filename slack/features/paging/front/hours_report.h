@@ -5,7 +5,7 @@
 
 namespace slack::paging {
 
-// Returns CSV.
-[[nodiscard]] RouteResponse get_on_call_hours(const OnCallRequest& call);
+// Responds with CSV.
+void get_on_call_hours(const OnCallRequest& call, const Respond& respond);
 
 }  // namespace slack::paging

@@ -72,9 +72,7 @@ std::string schedule_name_in(const OnCallRequest& call) {
 }
 
 RouteResponse missing_schedule(const OnCallRequest& call) {
-  if (call.setup.incomplete()) {
-    return error_response(503, "this peer is repairing the schedule; try another peer");
-  }
+  if (call.setup.incomplete()) return error_response(503, kRepairingSchedule);
   if (const auto key = entry_key(call.context, kScheduleKeys, schedule_name_in(call)); !key)
     return error_response(404, key.error().message);
   return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));

@@ -26,6 +26,8 @@ inline constexpr std::chrono::days kCalendarSpanMax{100};
 [[nodiscard]] std::string schedule_name_in(const OnCallRequest& call);
 [[nodiscard]] RouteResponse missing_schedule(const OnCallRequest& call);
 
+inline constexpr std::string_view kRepairingSchedule =
+    "this peer is repairing the schedule; try another peer";
 inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
 
 [[nodiscard]] RouteResponse get_schedules(const OnCallRequest& call);

@@ -15,8 +15,11 @@ struct SetupReport {
   explicit SetupReport(const OnCallRequest& call) : context(call.context), caller(call.caller) {}
   SetupReport(const SetupReport&) = delete;
   SetupReport& operator=(const SetupReport&) = delete;
+  virtual ~SetupReport() = default;
 
-  // Runs the steps, and then responds with the body.
+  [[nodiscard]] virtual RouteResponse response() { return json_response(body); }
+
+  // Runs the steps, and then responds.
   static void send(const std::shared_ptr<SetupReport>& report, const LongKind& kind,
                    const Respond& respond) {
     in_parts(
@@ -25,7 +28,7 @@ struct SetupReport {
           for (std::size_t before = read.size(); report->steps.run_next(); before = read.size()) {
             if (!budget.spend((1 + read.size() - before) * Budget::kDocument)) return std::nullopt;
           }
-          return json_response(report->body);
+          return report->response();
         });
   }
 
