@@ -37,15 +37,11 @@ class Relay::Impl {
         work_(context_.get_executor()),
         thread_([this] { context_.run(); }) {}
 
+  // Does not wait for the loop to run out of work: a connection that was just accepted adds more.
   ~Impl() {
-    on_thread([this] {
-      for (auto& [number, lane] : lanes_) {
-        lane.acceptor.close();
-        end_all(lane);
-      }
-    });
-    work_.reset();
+    context_.stop();
     thread_.join();
+    for (auto& [number, lane] : lanes_) end_all(lane);
   }
 
   // Runs `action` on the relay's thread and waits for it.
@@ -53,7 +49,7 @@ class Relay::Impl {
   std::invoke_result_t<Action> on_thread(Action action) {
     std::packaged_task<std::invoke_result_t<Action>()> task(std::move(action));
     auto done = task.get_future();
-    boost::asio::post(context_, [&task] { task(); });
+    boost::asio::post(context_, [task = std::move(task)] mutable { task(); });
     return done.get();
   }
 

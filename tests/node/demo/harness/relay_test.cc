@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <string>
+#include <vector>
 
 #include "tests/support/loopback_server.h"
 
@@ -65,6 +66,25 @@ TEST(Relay, ACutOfOneLaneLeavesTheOthersAlone) {
   write_all(socket, "z");
   EXPECT_EQ(read_some(socket, 1), "z");
   ::close(socket);
+}
+
+TEST(Relay, EndsWhileConnectionsArrive) {
+  LoopbackServer server([](int, int) {});
+  for (int round = 0; round < 20; ++round) {
+    std::vector<int> sockets;
+    {
+      Relay relay;
+      const auto lane = relay.open(server.port());
+      ASSERT_TRUE(lane);
+      relay.divert(*lane, {{::getpid(), *lane}});  // Makes accepting slower than connecting.
+      for (int count = 0; count < 10; ++count) sockets.push_back(connect_loopback(*lane));
+    }
+    for (const int socket : sockets) {
+      const std::string ending = read_some(socket, 1);
+      EXPECT_TRUE(ending.empty() || ending == "RST") << ending;
+      ::close(socket);
+    }
+  }
 }
 
 TEST(Relay, ALaneCanBeRedirected) {
