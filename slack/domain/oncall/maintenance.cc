@@ -244,6 +244,13 @@ const Window* Maintenance::covering(const Labels& labels, const std::string& ser
   return found;
 }
 
+bool Maintenance::covers_from(const Labels& labels, const std::string& service,
+                              const std::string& alert_id, crdt::WallTime time) const {
+  return std::ranges::any_of(windows_, [&](const Window& window) {
+    return window.end > time && window.matches(labels, service, alert_id);
+  });
+}
+
 std::optional<crdt::WallTime> Maintenance::next_change(crdt::WallTime after) const {
   std::optional<crdt::WallTime> next;
   for (const Window& window : windows_) {

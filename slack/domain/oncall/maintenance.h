@@ -73,6 +73,9 @@ class Maintenance {
   [[nodiscard]] const Window* covering(const Labels& labels, const std::string& service,
                                        const std::string& alert_id, crdt::WallTime time,
                                        const std::set<std::string>& ended = {}) const;
+  // Whether a window that has not ended at `time` matches the alert.
+  [[nodiscard]] bool covers_from(const Labels& labels, const std::string& service,
+                                 const std::string& alert_id, crdt::WallTime time) const;
   // Returns the next start or end of any window.
   [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;
 

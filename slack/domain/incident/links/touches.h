@@ -6,12 +6,17 @@
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/runtime/feature/worker.h"
+#include "slack/domain/incident/model/restatements.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/model/work_marks.h"
 
 namespace slack::incident {
 
 // Whether it has written only tasks, their next number, work marks and restatements.
 [[nodiscard]] inline bool touches_only_tasks(const work::Change& change) {
-  return change.touch.is_within({"t", "n", "w", "r"});
+  const auto area = [](std::string_view prefix) { return prefix.substr(0, prefix.find('/')); };
+  return change.touch.is_within(
+      {kTask, kNumberPath, area(kWorkMarkPrefix), area(kRestatementPrefix)});
 }
 
 // Whether the incident can have something to repair or to report after it. Two kinds of concurrent

@@ -52,10 +52,8 @@ std::optional<Answer> shared_mute(const Page& page, const PageUses& uses) {
 bool matches_window(WatchedAlert& alert, const alerts::Moment& moment) {
   const alerts::Surroundings& around = moment.around();
   const std::string& service = alert.route(around.config).service;
-  return std::ranges::any_of(around.maintenance.windows(), [&](const Window& window) {
-    return window.end > around.now && window.matches(alert.record.details.value().window_labels(),
-                                                     service, alerts::alert_id(alert.record.key));
-  });
+  return around.maintenance.covers_from(alert.record.details.value().window_labels(), service,
+                                        alerts::alert_id(alert.record.key), around.now);
 }
 
 // Alerts whose needs have the same key can share a page.
