@@ -29,6 +29,8 @@ class CurlTransfer {
 
   // Returns the outcome of a transfer that libcurl ended with `code`. Call it once.
   [[nodiscard]] WebResult finish(CURLcode code);
+  // Whether it has connected, so that the server may have the request.
+  [[nodiscard]] bool has_sent() const { return sent_; }
 
  private:
   static int before_send(void* self, char*, char*, int, int);

@@ -12,6 +12,7 @@ namespace {
 
 crdt::Error error_at(const std::string& address, const WebFailure& failure) {
   switch (failure.kind) {
+    case WebFailure::Kind::kNotConnected:
     case WebFailure::Kind::kTimeout:
       return crdt::Error(address + " did not answer in time");
     case WebFailure::Kind::kUnreachable:

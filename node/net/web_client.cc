@@ -73,7 +73,11 @@ class WebClient::Impl {
     call.timer.async_wait([this, id, due = call.timer.expiry()](boost::system::error_code error) {
       // The call may have ended, or received data, after this handler was queued.
       if (error || !calls_.contains(id) || calls_.at(id).timer.expiry() != due) return;
-      complete(id, WebFailure{WebFailure::Kind::kTimeout, "no answer in time"});
+      const auto& transfer = calls_.at(id).transfer;
+      const auto kind = transfer != nullptr && transfer->has_sent()
+                            ? WebFailure::Kind::kTimeout
+                            : WebFailure::Kind::kNotConnected;
+      complete(id, WebFailure{kind, "no answer in time"});
     });
   }
 

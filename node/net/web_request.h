@@ -89,7 +89,8 @@ struct WebFailure {
     // The request was not sent.
     kInvalid,
     kQueueFull,
-    kForbidden,  // WebClient::Options::may_connect refused every address of the host.
+    kForbidden,     // WebClient::Options::may_connect refused every address of the host.
+    kNotConnected,  // In time.
     kUnreachable,
     // The server may have processed the request.
     kTimeout,

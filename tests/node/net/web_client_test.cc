@@ -125,7 +125,7 @@ TEST_F(WebClientTest, LeavesAloneTheSocketThatGetsTheNumberOfAnAbandonedAttempt)
   const tests::SilentPort silent;
   EXPECT_EQ(failure({.url = "http://127.0.0.1:" + std::to_string(silent.port()),
                      .timeout = std::chrono::milliseconds(100)}),
-            WebFailure::Kind::kTimeout);
+            WebFailure::Kind::kNotConnected);
   std::array<std::array<int, 2>, 4> pairs{};
   for (auto& ends : pairs) {
     ASSERT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
@@ -359,7 +359,7 @@ TEST_F(WebClientTest, ARequestThatTimesOutInTheQueueIsNotSent) {
   const LoopbackServer silent([](int socket, int) { (void)tests::read_some(socket, 1 << 20); });
   client().send({.url = url_of(silent)}, [](const WebResult&) {});
   EXPECT_EQ(failure({.url = url_of(echo), .timeout = std::chrono::milliseconds(20)}),
-            WebFailure::Kind::kTimeout);
+            WebFailure::Kind::kNotConnected);
   EXPECT_EQ(echo_connections, 0);
   disconnect();
 }
@@ -371,7 +371,7 @@ TEST_F(WebClientTest, AStalledResolverBlocksNeitherTimeoutsNorOtherRequests) {
   resolver_stalled = true;
   for (stalled_lookups = 0; stalled_lookups == 0;) {
     ASSERT_EQ(failure({.url = url, .timeout = std::chrono::milliseconds(50)}),
-              WebFailure::Kind::kTimeout);
+              WebFailure::Kind::kNotConnected);
   }
   EXPECT_TRUE(fetch({.url = url_of(echo)}));
   resolver_stalled = false;
