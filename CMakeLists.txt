@@ -169,6 +169,10 @@ set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
 muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
+set(proxy ${CMAKE_SOURCE_DIR}/node/cli/proxy)
+muster_embed(proxy_templates node/cli/proxy caddy=${proxy}/Caddyfile.in
+             haproxy=${proxy}/haproxy.cfg.in)
+
 muster_embed(vendor_fields node/migrate/fields)
 
 # Renders Slack's messages for a terminal, in the command line, the demo and the simulator.
@@ -182,7 +186,7 @@ list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources
                               ${demo_sources} ${text_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               picture_codec completion_scripts vendor_fields terminal_text)
+               picture_codec completion_scripts proxy_templates vendor_fields terminal_text)
 set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.

@@ -3193,6 +3193,15 @@ components:
         policy: {type: string}
         trial: {type: boolean}
         url: {type: string, description: Where monitors reach Muster.}
+        sites:
+          description: The sites that have an address. A monitor should send to each of them.
+          type: array
+          items:
+            type: object
+            required: [name, url]
+            properties:
+              name: {type: string}
+              url: {type: string}
         title: {type: [string, 'null'], description: The entry's free-text `name`.}
         may_test: {type: boolean}
         latest_delivery:

@@ -18,6 +18,7 @@
 #include "node/cli/program/completion.h"
 #include "node/cli/program/launcher.h"
 #include "node/cli/program/program.h"
+#include "node/cli/proxy/commands.h"
 #include "node/cli/setup/commands.h"
 #include "node/picture/worker.h"
 
@@ -46,8 +47,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Try it", {list<kDemoCommand>, list<kFakeSlackCommand>, add_slack, list<kBenchCommand>});
   group("Run a peer", {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status,
                        add_doctor, add_selftest});
-  group("Run a cluster", {add_invite, add_peers, add_keys, add_settings, add_admins, add_sign_ins,
-                          add_config, add_forget, add_audit});
+  group("Run a cluster", {add_invite, add_peers, add_proxy, add_keys, add_settings, add_admins,
+                          add_sign_ins, add_config, add_forget, add_audit});
   group("Set up alerts and paging", {add_apply, add_providers, add_migrate});
   group("Be on call",
         {add_on_call, add_away, add_overrides, add_page, add_alerts, add_maintenance});

@@ -13,6 +13,7 @@
 #include "slack/features/models/feature.h"
 #include "slack/features/paging/feature.h"
 #include "slack/features/sign_on/feature.h"
+#include "slack/features/sites/feature.h"
 #include "slack/features/status/feature.h"
 #include "slack/features/tickets/feature.h"
 #include "slack/features/webhooks/feature.h"
@@ -96,6 +97,7 @@ Features make_features(const AppSettings& settings) {
   alert_messages::add_features(features, std::move(open_incidents), pages);
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
+  features.push_back(sites::make_feature());
   features.push_back(status_page::make_feature());
   features.push_back(tickets::make_feature());
   features.push_back(persona::make_feature());
@@ -129,11 +131,11 @@ bool fetches_private_addresses(const AppSettings& settings) {
   return settings.of<PersonaSettings>().allow_private_addresses;
 }
 
-nlohmann::json sign_in_methods(const AppSettings& settings) {
+nlohmann::json sign_in_methods(const AppSettings& settings, const std::string& console_url) {
   nlohmann::json methods{{"oidc", nullptr}};
   if (!settings.has_slack) methods["slack"] = false;
   if (!settings.of<OidcSettings>().issuer.empty())
-    methods["oidc"] = settings.console_url + "/api/v1/oidc/start";
+    methods["oidc"] = console_url + "/api/v1/oidc/start";
   for (const oncall::Provider& provider : oncall::providers()) {
     if (provider.sign_in_method.empty()) continue;
     nlohmann::json& offered = methods[std::string(provider.sign_in_method)];

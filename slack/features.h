@@ -17,7 +17,8 @@ namespace slack {
 [[nodiscard]] bool sends_heartbeat(const AppSettings& settings);
 [[nodiscard]] bool fetches_private_addresses(const AppSettings& settings);  // For pictures.
 // The response that tells the console how people can sign in without Slack.
-[[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings);
+[[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings,
+                                             const std::string& console_url);
 
 // The hooks of all features.
 [[nodiscard]] const Hooks& app_hooks();

@@ -136,6 +136,9 @@ foreach(name zabbix senders mail monitors kannel glewlwyd gitea kubernetes opena
   muster_test(interop.${name} LABEL interop NEEDS muster
               COMMAND ${here}/interop/run.sh ${name} ${muster})
 endforeach()
+# Three sites in network namespaces. Each fault lasts for the minutes that a self-alert takes.
+muster_test(interop.sites LABEL interop NEEDS muster PROPERTIES TIMEOUT 5400
+            COMMAND ${here}/interop/run.sh sites ${muster})
 # Installation from the archives, with Docker, and from the package in a virtual machine.
 # `./run interop` makes the cross build for arm64 first.
 if(TARGET package_files)

@@ -298,6 +298,9 @@ std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_
 std::optional<std::chrono::microseconds> Peer::round_trip(const PublicKey& key) const {
   return parts_->detector.round_trips().of(member_of(key));
 }
+std::chrono::microseconds Peer::longest_round_trip() const {
+  return parts_->detector.round_trips().longest();
+}
 BulletinBoard& Peer::bulletins() { return parts_->bulletins; }
 const Roster& Peer::roster() const { return parts_->roster; }
 const RosterStatus* Peer::self() const { return parts_->roster_sync.own_status(); }

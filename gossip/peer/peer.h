@@ -156,6 +156,7 @@ class Peer : public PeerLimits {
   [[nodiscard]] std::vector<PeerStatus> status() const;
   // Returns nothing without a link, and until a probe on it was answered.
   [[nodiscard]] std::optional<std::chrono::microseconds> round_trip(const PublicKey& key) const;
+  [[nodiscard]] std::chrono::microseconds longest_round_trip() const;
   // What the members say about themselves.
   [[nodiscard]] BulletinBoard& bulletins();
   [[nodiscard]] const Roster& roster() const;

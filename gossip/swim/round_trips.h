@@ -39,6 +39,14 @@ class RoundTrips {
     return found == timings_.end() ? std::nullopt : found->second.estimate;
   }
 
+  // Returns zero if there is none.
+  [[nodiscard]] std::chrono::microseconds longest() const {
+    std::chrono::microseconds found{0};
+    for (const auto& [id, timing] : timings_)
+      found = std::max(found, timing.estimate.value_or(found));
+    return found;
+  }
+
  private:
   struct Timing {
     std::optional<std::uint32_t> awaited;  // The number of the timed probe.

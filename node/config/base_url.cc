@@ -8,6 +8,7 @@
 
 #include "node/os/text_file.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/console_path.h"
 
 namespace node {
 
@@ -43,6 +44,22 @@ crdt::Result<BaseUrl> parse_base_url(std::string_view text) {
   url.text = scheme + "://" + url.host + (port.empty() ? "" : ":") + port + part(CURLUPART_PATH);
   while (url.text.ends_with('/')) url.text.pop_back();
   return url;
+}
+
+crdt::Result<std::string> parse_site_name(std::string_view text) {
+  std::string name = slack::to_lower(without_padding(text));
+  if (slack::is_name(name)) return name;
+  return crdt::Error("expected the site's name, such as oslo or eu-west, without spaces");
+}
+
+crdt::Result<std::string> parse_site_url(std::string_view text) {
+  const std::string typed(without_padding(text));
+  const auto url = parse_base_url(typed.contains("://") ? typed : "https://" + typed);
+  if (!url) return url.error();
+  std::string address = slack::without_console_path(url->text);
+  if (std::ranges::count(address, '/') > 2)
+    return crdt::Error("a site needs a host name of its own, so its URL must not have a path");
+  return address;
 }
 
 }  // namespace node

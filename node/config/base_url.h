@@ -19,4 +19,8 @@ struct BaseUrl {
 // quote the URL, which might contain a password.
 [[nodiscard]] crdt::Result<BaseUrl> parse_base_url(std::string_view text);
 
+// These return the normal spelling of the settings site.name and site.url.
+[[nodiscard]] crdt::Result<std::string> parse_site_name(std::string_view text);
+[[nodiscard]] crdt::Result<std::string> parse_site_url(std::string_view text);
+
 }  // namespace node

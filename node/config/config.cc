@@ -23,6 +23,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/console_path.h"
 #include "slack/base/text/sha256.h"
+#include "slack/domain/sites/place.h"
 
 namespace node {
 namespace {
@@ -51,8 +52,12 @@ class Loader {
     config.data_dir = files_.path(root_.text("data_dir"));
     files_.defer([this, file = files_.path(root_.text("identity_file"))] { load_identity(file); });
     if (root_.has("drain_ms")) config.lone_drain = config.drain;
+    if (root_.has("reply_hold_ms"))
+      config.replica.reply_hold_max.emplace(
+          root_.number_or("reply_hold_ms", 0, 0, kReplyHoldMsMax));
     load_sections();
     if (!error) check_listeners();
+    if (!error) load_place(root_.object("site"));
     if (depth == ConfigCheck::kKeysAndSecrets) files_.run_deferred();
   }
 
@@ -100,6 +105,24 @@ class Loader {
     } else {
       admin.fail("public_url", url.error().message);
     }
+  }
+
+  void load_place(slack::ValueReader site) {
+    auto& place = config.replica.app.of<slack::sites::Place>();
+    if (!place.site.empty() || !place.url.empty()) {
+      const auto name = parse_site_name(place.site);
+      if (!name) return site.fail("name", name.error().message);
+      place.site = *name;
+    }
+    if (!place.url.empty()) {
+      const auto url = parse_site_url(place.url);
+      if (!url) return site.fail("url", url.error().message);
+      place.url = *url;
+    }
+    const std::string& address = config.replica.gossip.address;
+    place.host = parse_host_port(address.empty() ? config.peers_listen : address).value().host;
+    place.slack_listen = config.slack_listen;
+    place.admin_listen = config.admin_listen;
   }
 
   void load_status(slack::ValueReader status) {

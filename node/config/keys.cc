@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "node/admin/settings/own.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features.h"
 
 namespace node {
@@ -32,18 +33,35 @@ ConfigSection metrics_section() {
   return section;
 }
 
+// It has no fixed default.
+Setting reply_hold_setting() {
+  using namespace slack::setting;
+  const auto get = [](const slack::SettingOwners& in) {
+    const auto& hold = in.of<ReplicaConfig>().reply_hold_max;
+    return hold ? nlohmann::json(hold->count()) : nlohmann::json();
+  };
+  const auto set = [](const slack::SettingOwners& in, const nlohmann::json& value) {
+    auto& hold = in.of<ReplicaConfig>().reply_hold_max;
+    hold.reset();
+    if (!value.is_null()) hold.emplace(value.get<std::int64_t>());
+  };
+  return number("reply_hold_ms", {get, set, nullptr}, 0, kReplyHoldMsMax, kReloads | kByHand);
+}
+
 // Server::reconfigure() passes the settings that reload on to the parts that use them.
 ConfigSection make_file_section() {
   using namespace slack::setting;
   constexpr std::uint64_t kGib = 1 << 30;
   ConfigSection file{
       "",
-      {text("name"), text("letter"), text("data_dir"), text("identity_file"),
-       number("reply_hold_ms", &ReplicaConfig::reply_hold_max, 0, 2000, kReloads),
+      {text("name"), text("letter"), text("data_dir"), text("identity_file"), reply_hold_setting(),
        retention_setting(), number("drain_ms", &Config::drain, 0, 600'000, kReloads)}};
   file.parts = {
       slack_section(),
       {"admin", {text("listen"), console_url_setting()}},
+      {"site",
+       {text("name", &slack::sites::Place::site, kReloads),
+        text("url", &slack::sites::Place::url, kReloads)}},
       {"peers",
        {text("listen"), text("cluster"), list("list"), text("membership_file"),
         text("cluster_secret_file"), text("address"), list("seeds")}},

@@ -72,6 +72,8 @@ struct HttpRequest {
   std::vector<std::pair<std::string, std::string>> other_headers{};
   bool from_google_check = false;  // The User-Agent is that of Google Cloud's health checks.
   bool from_previewer = false;     // A GET with the User-Agent of a chat's link previews.
+  // The Host header, or X-Muster-Via, in which another site's proxy passes on the client's.
+  std::string host{};
 
   bool operator==(const HttpRequest&) const = default;
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -32,6 +33,12 @@ struct RetentionConfig {
   std::chrono::seconds purge_age_min{std::chrono::hours(1)};
 };
 
+// The limits of the default for ReplicaConfig::reply_hold_max. A person does not notice the first.
+// The shipped proxies give up after 900 ms.
+inline constexpr std::chrono::milliseconds kReplyHoldNear{25};
+inline constexpr std::chrono::milliseconds kReplyHoldFar{700};
+inline constexpr std::uint64_t kReplyHoldMsMax = 2000;  // Of the setting.
+
 struct ReplicaConfig {
   std::string name;  // This peer's name.
   // Added to task numbers that are assigned during a partition. Unique in the cluster.
@@ -43,8 +50,8 @@ struct ReplicaConfig {
   bool debug_notices = false;            // Enables a LogLine of Level::kDebug for each change.
   gossip::Config gossip;
   // How long a reply waits for every live peer to hold the change durably, so that the next request
-  // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.
-  std::chrono::milliseconds reply_hold_max{25};
+  // finds it on any peer. 0 replies at once. By default, it follows the links' round trips.
+  std::optional<std::chrono::milliseconds> reply_hold_max;
   RetentionConfig retention;
   crdt::CacheLimits cache;
   bool slack_calls = false;  // Whether a bot token or OAuth is configured.

@@ -118,6 +118,7 @@ nagios4-core: sends alerts
 prometheus-alertmanager: sends alerts
 curl: submits their mail
 iproute2: keeps them off the network
+pebble: a certificate authority for Caddy
 postfix: delivers alerts by e-mail
 dovecot-imapd: has their mailbox
 kannel: an SMS gateway

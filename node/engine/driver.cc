@@ -96,14 +96,14 @@ void Driver::reconfigure(ReplicaConfig config) {
   config.draining = config_.draining;
   outdated_ = outdated_ || !announces_the_same(config, config_);
   config_ = config;
-  if (outdated_) config.reply_hold_max = {};
+  if (outdated_) config.reply_hold_max = std::chrono::milliseconds(0);
   replica_->reconfigure(config);
   queue_.emplace_back(Wake{});
 }
 
 bool Driver::replacement_due(crdt::Instant now) {
   if (!outdated_) return false;
-  if (!replace_at_) replace_at_ = now + config_.reply_hold_max;
+  if (!replace_at_) replace_at_ = now + config_.reply_hold_max.value_or(kReplyHoldNear);
   const bool is_quiet = open_.empty() && open_calls_.empty();
   const crdt::Instant due = is_quiet ? *replace_at_ : *replace_at_ + kReplacementDelayMax;
   keep_earliest(wake_at_, due);

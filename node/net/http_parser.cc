@@ -92,6 +92,8 @@ class Sink final : public http::basic_parser<true> {
       request.cookie.append(value.data(), value.size());
     } else if (field == http::field::origin) {
       request.origin = value;
+    } else if (field == http::field::host) {
+      if (request.host.empty()) request.host = value;
     } else if (field == http::field::user_agent) {
       request.from_google_check = value.starts_with("GoogleHC/");
       request.from_previewer =
@@ -112,6 +114,8 @@ class Sink final : public http::basic_parser<true> {
       request.retry = crdt::parse_integer<std::uint64_t>(value).value_or(0) > 0;
     } else if (iequals(name, "X-Muster-Balanced")) {
       request.balanced = true;
+    } else if (iequals(name, "X-Muster-Via")) {
+      request.host = value;
     } else if (iequals(name, "X-Muster-CSRF")) {
       request.csrf = true;
     } else if (iequals(name, "X-Muster-User")) {

@@ -162,6 +162,14 @@ void ReplicaCore::note_refusal(const DeliveryRefused& refused) {
       refused.status == 401 ? std::optional(sender->changed_at) : std::nullopt};
 }
 
+void ReplicaCore::note_arrival(const HttpRequest& request) {
+  constexpr std::size_t kHostsMax = 128;
+  constexpr std::size_t kHostBytesMax = 260;
+  if (!peer || request.host.empty() || request.host.size() > kHostBytesMax) return;
+  if (arrivals.size() == kHostsMax) arrivals.clear();
+  arrivals[request.host] = peer->cluster_time(now);
+}
+
 void ReplicaCore::refuse_method(const HttpRequest& to, std::string_view allowed) {
   reply(to, 405, "This path accepts " + std::string(allowed) + " only.\n", "text/plain");
 }

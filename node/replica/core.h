@@ -59,6 +59,8 @@ struct ReplicaCore {
              std::string_view content_type = kJson);
   // Adds to `refused_senders`, unless the sender is a stranger, or will try again.
   void note_refusal(const DeliveryRefused& refused);
+  // REQUIRES that the request is authenticated.
+  void note_arrival(const HttpRequest& request);
   void refuse_method(const HttpRequest& to, std::string_view allowed);
   void note(Level level, const Uuid& request, std::string text);
 
@@ -77,6 +79,7 @@ struct ReplicaCore {
   StoredDocuments documents{repository};
   std::optional<gossip::Peer> peer;  // Absent while read-only.
   slack::RefusedSenders refused_senders;
+  slack::Arrivals arrivals;
   LongRequests long_requests;
   IsolationWatch isolation_watch;
   SharedSettingsReader shared_settings;

@@ -6,6 +6,7 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
 #include "node/audit/writer.h"
+#include "node/state/older_peer.h"
 #include "node/state/retention.h"
 #include "node/state/write_concern.h"
 #include "slack/features.h"
@@ -182,8 +183,10 @@ std::vector<std::string> FeatureHost::peer_names() const {
 slack::PeerFacts FeatureHost::peer_facts() const {
   constexpr auto kActive = gossip::RosterState::kActive;
   slack::PeerFacts facts{.is_active = core_.member_state().value_or(kActive) == kActive,
-                         .refused_senders = core_.refused_senders};
+                         .refused_senders = core_.refused_senders,
+                         .arrivals = core_.arrivals};
   if (!core_.peer) return facts;
+  facts.has_older_peer = has_older_peer(&*core_.peer);
   for (const gossip::PeerStatus& peer : core_.peer->status()) {
     const gossip::RosterStatus* entry = core_.peer->roster().find(peer.public_key);
     facts.others.push_back({.name = peer.name,

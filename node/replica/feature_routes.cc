@@ -72,6 +72,7 @@ void FeatureRoutes::dispatch(const slack::Route& route, const HttpRequest& http,
                              std::vector<std::string_view> parts, const slack::Caller& caller,
                              slack::Respond respond) {
   if (!respond) respond = responder(http.exchange);
+  if (caller.role != slack::Role::kNobody) core_.note_arrival(http);
   const bool is_for_readers = route.access == slack::Access::kStatusPage;
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
     // The reason is for operators.
@@ -120,7 +121,8 @@ void FeatureRoutes::dispatch(const slack::Route& route, const HttpRequest& http,
                audit,
                http.target,
                std::move(headers),
-               {http.uuid.high, http.uuid.low}},
+               {http.uuid.high, http.uuid.low},
+               http.host},
               respond);
 }
 

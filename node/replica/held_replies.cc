@@ -1,5 +1,6 @@
 #include "node/replica/held_replies.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "crdt/base/deadline.h"
@@ -14,8 +15,20 @@ constexpr std::size_t kConcernedMax = 256;
 
 }  // namespace
 
+// A confirmation takes one round trip and the other peer's commit. Half a trip more is for jitter.
+std::chrono::milliseconds HeldReplies::hold_max() const {
+  if (core_.config.reply_hold_max) return *core_.config.reply_hold_max;
+  const auto trip = std::chrono::floor<std::chrono::milliseconds>(
+      core_.peer ? core_.peer->longest_round_trip() : std::chrono::microseconds(0));
+  return std::min(kReplyHoldNear + trip * 3 / 2, kReplyHoldFar);
+}
+
 void HeldReplies::hold(crdt::Instant now, std::uint64_t row, HttpReply reply) {
-  held_.push_back({row, now + core_.config.reply_hold_max, std::move(reply)});
+  const crdt::Instant until = now + hold_max();
+  // Keeps the deadlines in order when the limit has shrunk.
+  for (auto earlier = held_.rbegin(); earlier != held_.rend() && earlier->until > until; ++earlier)
+    earlier->until = until;
+  held_.push_back({row, until, std::move(reply)});
 }
 
 void HeldReplies::send_after(std::uint64_t old_head, HttpReply reply) {

@@ -47,6 +47,7 @@ class HeldReplies {
     nlohmann::json body;
   };
 
+  [[nodiscard]] std::chrono::milliseconds hold_max() const;
   // Returns false if the reply must wait longer.
   bool release_one(crdt::Instant now, Concerned& one);
 

@@ -45,6 +45,7 @@ void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   if (std::holds_alternative<slack::SslCheck>(parsed))
     return core_.reply(http, 200, "", "text/plain");
   observe_signature(now, request, slack::Verdict::kGenuine);
+  core_.note_arrival(http);
   if (const auto* verification = std::get_if<slack::UrlVerification>(&parsed)) {
     return core_.reply(http, 200, slack::challenge_reply(*verification));
   }

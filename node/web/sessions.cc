@@ -14,6 +14,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/people/people_list.h"
+#include "slack/domain/sites/published.h"
 #include "slack/features.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/route.h"
@@ -233,7 +234,10 @@ void serve_session(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_sign_in_methods(AdminContext& context, const AdminRequest& request) {
-  nlohmann::json methods = slack::sign_in_methods(context.config.app);
+  const slack::AppSettings& app = context.config.app;
+  const auto place = slack::sites::place_with_host(context.documents, request.http.host);
+  nlohmann::json methods =
+      slack::sign_in_methods(app, place ? place->url : slack::sites::console_url(app));
   // The key that signs requested links derives from the cluster secret.
   if (!context.config.gossip.cluster_secret)
     methods.update({{"email", false}, {"sms", false}, {"push", false}});

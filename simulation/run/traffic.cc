@@ -16,7 +16,7 @@ namespace simulation {
 namespace {
 
 // Less than the time for which a Replica holds a reply, at any clock drift.
-const Duration kReplyHoldMin = node::ReplicaConfig{}.reply_hold_max * 9 / 10;
+const Duration kReplyHoldMin = node::kReplyHoldNear * 9 / 10;
 // Covers the 100 ms for which an out-of-order push is buffered, and four round trips on links whose
 // mean latency is kFastLinkDelayMax. Slower links get proportionally longer.
 constexpr Duration kPropagationMax = 1s;

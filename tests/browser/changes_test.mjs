@@ -151,7 +151,7 @@ test("a room, the status page and another person's contacts are edited", async (
 
 test("a peer that joins later pushes when the first one is gone", async () => {
   await first.kill("SIGINT");
-  first.edit((config) => (config.admin.public_url = "https://muster.test"));
+  first.edit((config) => (config.admin.public_url = "https://muster.localhost"));
   await first.start();
   second = await joinPeer(first, "b");
   await linked([first, second]);
@@ -160,5 +160,5 @@ test("a peer that joins later pushes when the first one is gone", async () => {
   await first.kill("SIGKILL");
   await second.call("POST", "/api/v1/alerts/generic", { title: "Queue is stuck" });
   await pushed("ann-new", "Web shop: Queue is stuck");
-  assert.match(JSON.stringify((await ntfy.events("ann-new")).at(-1)), /https:\/\/muster\.test\//);
+  assert.match(JSON.stringify((await ntfy.events("ann-new")).at(-1)), /https:\/\/muster\.localhost\//);
 });

@@ -11,7 +11,7 @@ import { Mailpit, Ntfy, listen } from "./support/providers.mjs";
 import { until } from "./support/waiting.mjs";
 
 const PEERS = [1, 2, 3];
-const PUBLIC_URL = "https://page.example.com:8443";
+const PUBLIC_URL = "https://page.localhost:8443";
 const TWILIO_TOKEN = "made-up-token";
 const SUMMARY = "Größe <b>zu</b> groß & kaputt\r\nBcc: eve@example.com";
 const STEP_SECONDS = 15;

@@ -30,7 +30,7 @@ inline constexpr std::array kThreePeers = {1, 2, 3};
 inline constexpr std::chrono::seconds kClusterPatience{60};  // For a sanitizer on a busy machine.
 inline constexpr const char* kSigningSecret = "signing-secret-for-tests";
 // The browser of the tests maps this to a peer's port, as a load balancer would.
-inline constexpr const char* kPublicUrl = "https://muster.test";
+inline constexpr const char* kPublicUrl = "https://muster.localhost";
 
 // Adds kSigningSecret, and this build's program unless `options` names another. Starts no peer.
 [[nodiscard]] LocalCluster create_cluster(LocalCluster::Options options);

@@ -80,7 +80,7 @@ case $name in
     prepare_package
     run_isolated
     ;;
-  monitors)
+  monitors | sites)
     need_root
     run_isolated
     ;;

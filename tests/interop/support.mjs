@@ -98,14 +98,17 @@ export async function startIcinga(child, objects) {
 }
 
 // Returns a function that gives it the critical alert DiskFull with further labels and an end.
-export async function startAlertmanager(child, receiver) {
+// An alert whose label `for` is a key of `others` goes to that receiver.
+export async function startAlertmanager(child, receiver, others = {}) {
   const file = join(child.folder, "config.yml");
   const timing = { group_wait: "0s", group_interval: "1s" };
+  const routes = Object.keys(others).map((name) => ({ receiver: name, match: { for: name } }));
   writeFileSync(
     file,
     JSON.stringify({
-      route: { receiver: "muster", group_by: ["alertname"], ...timing },
-      receivers: [{ name: "muster", ...receiver }],
+      route: { receiver: "muster", group_by: ["alertname"], ...timing, routes },
+      receivers: Object.entries({ muster: receiver, ...others })
+        .map(([name, settings]) => ({ name, ...settings })),
     }),
   );
   const address = `127.0.0.1:${await freePort()}`;

@@ -157,6 +157,8 @@ test("the peer runs without systemd", async () => {
 });
 
 test("Caddy publishes the peer, and the self-test reaches it there", async () => {
+  await follow("--console-url");
+  await machine.run("until journalctl -u muster | grep -q reloaded.*public_url; do sleep 1; done");
   // The machine has no network, so Caddy is already installed. Installing it would start it.
   await follow("apt install caddy");
   await machine.run("systemctl start caddy");
@@ -166,8 +168,6 @@ test("Caddy publishes the peer, and the self-test reaches it there", async () =>
     until ls certificates/local/*/*.crt; do sleep 1; done
     cat pki/authorities/local/root.crt >>/etc/ssl/certs/ca-certificates.crt
     systemctl restart muster`);
-  await follow("--console-url");
-  await machine.run("until journalctl -u muster | grep -q reloaded.*public_url; do sleep 1; done");
   assert.match(await follow("muster selftest"), /passed.* link address: https:/);
 });
 

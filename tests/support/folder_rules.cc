@@ -24,6 +24,7 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/base/text", "slack/base/json", "slack/base/ids", "slack/base/markup",
     "slack/runtime/hooks", "slack/runtime/feature", "slack/runtime/derived", "slack/runtime/work",
+    "slack/domain/sites",
     "slack/domain/people", "slack/domain/oncall/entries", "slack/domain/oncall/contacts",
     "slack/domain/oncall",
     "slack/domain/incident/vocabulary", "slack/domain/incident/english",
@@ -61,7 +62,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/migrate", "node/migrate/oncall", "node/migrate/opsgenie", "node/migrate/pagerduty",
     "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/keys",
-    "node/cli/program",
+    "node/cli/proxy", "node/cli/program",
     "node", "node/demo/language", "node/demo/interpreter", "node/demo/harness",
     "node/demo/prompt", "node/demo/browser", "node/demo",
     "node/bench/load", "node/bench",

@@ -56,7 +56,7 @@ class ReplicaCluster {
   struct Options {
     bool late_commits = false;                              // Wraps each store in a LateStore.
     std::optional<node::WriteBehind::Limits> write_behind;  // Wraps each store, as in production.
-    std::chrono::milliseconds reply_hold_max{25};
+    std::optional<std::chrono::milliseconds> reply_hold_max;
     node::RetentionConfig retention;
     std::optional<node::RetentionConfig> retention_of_first;  // Overrides `retention` on node 0.
     std::chrono::milliseconds scrub_after = gossip::Config{}.scrub_after;

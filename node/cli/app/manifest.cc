@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "node/cli/app/parsed_option.h"
+#include "node/cli/common/parsed_option.h"
 #include "node/config/base_url.h"
 #include "slack/app_manifest.h"
 #include "slack/base/text/ascii.h"

@@ -5,7 +5,7 @@
 #include "node/cli/app/commands.h"
 #include "node/cli/app/forked.h"
 #include "node/cli/app/onboarding.h"
-#include "node/cli/app/parsed_option.h"
+#include "node/cli/app/team_option.h"
 #include "slack/workspace/persona/input/emoji.h"
 
 namespace node::cli {

@@ -2,9 +2,9 @@
 #include <iostream>
 #include <memory>
 #include "node/cli/app/commands.h"
-#include "node/cli/app/parsed_option.h"
 #include "node/cli/app/persona_client.h"
 #include "node/cli/app/persona_export.h"
+#include "node/cli/app/team_option.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
 #include "slack/base/ids/slack_id.h"

@@ -111,6 +111,7 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--letter,--suffix", options->suffix,
                       "Suffix of task numbers created during a partition (default: from the name)");
   add_address_options(*command, options->address, options->listen_addresses);
+  add_site_options(*command, options->site);
   command->add_flag("--socket-mode", options->socket_mode,
                     "Connect to Slack with an app-level token instead of a public URL");
   command->add_flag("--no-slack", options->no_slack, "Run without Slack")

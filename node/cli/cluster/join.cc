@@ -33,6 +33,7 @@ struct JoinOptions {
   std::string name;
   std::string address;
   ListenAddresses listen_addresses;
+  SiteChoice site;
   bool json = false;
 };
 
@@ -167,6 +168,7 @@ crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token
   files.suffix = token.permit.suffix;
   files.listen_addresses = options.listen_addresses;
   files.address = options.address;
+  files.site = options.site;
   const auto good = check_names(files.name, files.cluster, files.listen_addresses);
   if (!good) return good.error();
   if (const auto usable = complete_address(files.address, files.listen_addresses.peers); !usable)
@@ -198,16 +200,12 @@ void print_joined(const NodeFiles& files, const std::vector<std::string>& not_co
     std::cout << "\nIf another peer's config.json has these keys, copy them and their files:\n";
     for (const std::string& key : not_copied) std::cout << "  " << escape_control(key) << "\n";
   }
-  if (files.sections.contains("admin")) {
-    std::cout << "\nAdd this peer to the proxy at "
-              << escape_control(slack::string_at(files.sections["admin"], "public_url"))
-              << ". The proxy must be able to reach\nits admin.listen, which is "
-              << files.listen_addresses.admin << ".\n";
-  } else if (files.cluster_has_slack) {
-    std::cout << "\nIf the peers are behind a proxy, add this one. Its admin.listen is "
+  std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n\n"
+            << kPrintProxyFilesAgain;
+  if (files.site.url.empty()) {
+    std::cout << "A proxy must be able to reach this peer's admin.listen, which is "
               << files.listen_addresses.admin << ".\n";
   }
-  std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n";
 }
 
 // Returns the result of apply_join_answer().
@@ -253,6 +251,7 @@ void add_join(CLI::App& app, Action& action) {
   add_dir_option(*command, options->dir);
   command->add_option("--name", options->name, "Name of the peer (default: the host name)");
   add_address_options(*command, options->address, options->listen_addresses);
+  add_site_options(*command, options->site);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "The new peer receives the roster, the cluster secret, and the settings that are only in "

@@ -118,6 +118,7 @@ crdt::Result<NodeFiles> create_peer(NewPeer& peer) {
   files.address = peer.address;
   files.suffix = peer.suffix[0];
   files.listen_addresses = peer.listen_addresses;
+  files.site = peer.site;
   files.socket_mode = peer.socket_mode;
   files.cluster_has_slack = peer.cluster_has_slack;
   files.slack_settings = peer.slack_settings;

@@ -20,6 +20,7 @@ struct NewPeer {
   // has never signed for, or the peers of the earlier cluster would be members of this one.
   bool reuse_operator_key = false;
   ListenAddresses listen_addresses;
+  SiteChoice site;
   bool socket_mode = false;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
   bool cluster_has_slack = false;                            // See NodeFiles.

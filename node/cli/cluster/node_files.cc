@@ -71,6 +71,8 @@ std::string config_text(const NodeFiles& files, const nlohmann::json& sections) 
   for (const auto& [key, value] : files.slack_settings.items()) config["slack"][key] = value;
   if (!files.client_secret.empty()) config["slack"]["client_secret_file"] = "client-secret";
   config["admin"] = {{"listen", files.listen_addresses.admin}};
+  if (!files.site.name.empty()) config["site"]["name"] = files.site.name;
+  if (!files.site.url.empty()) config["site"]["url"] = files.site.url;
   config["peers"] = {{"listen", files.listen_addresses.peers},
                      {"cluster", files.cluster},
                      {"list", nlohmann::ordered_json::array()}};

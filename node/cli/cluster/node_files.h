@@ -21,6 +21,11 @@ struct ListenAddresses {
   std::string admin = "127.0.0.1:8081";
 };
 
+struct SiteChoice {
+  std::string name;
+  std::string url;
+};
+
 struct NodeFiles {
   std::string dir;
   std::string name;
@@ -28,6 +33,7 @@ struct NodeFiles {
   std::string address;  // The advertised address. Written only with `membership`.
   char suffix = 'a';
   ListenAddresses listen_addresses;
+  SiteChoice site;
   gossip::PrivateKey identity;
   std::optional<Membership> membership;
   gossip::PreSharedKey cluster_secret;  // Written only with `membership`.

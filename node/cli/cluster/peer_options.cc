@@ -6,6 +6,8 @@
 #include <filesystem>
 
 #include "node/cli/common/default_config.h"
+#include "node/cli/common/parsed_option.h"
+#include "node/config/base_url.h"
 #include "node/net/host_port.h"
 
 namespace node::cli {
@@ -42,6 +44,14 @@ void add_address_options(CLI::App& command, std::string& address,
       .add_option_function<int>("--port-offset", shift,
                                 "Add this to the default ports, for several peers on one machine")
       ->check(CLI::Range(0, kPortOffsetMax).description(""));
+}
+
+void add_site_options(CLI::App& command, SiteChoice& site) {
+  CLI::Option* name = add_parsed_option(command, "--site", site.name, parse_site_name,
+                                        "Name of the peer's site, such as its region");
+  add_parsed_option(command, "--site-url", site.url, parse_site_url,
+                    "The HTTPS URL of the proxy at that site")
+      ->needs(name);
 }
 
 void add_dir_option(CLI::App& command, std::string& dir) {

@@ -19,4 +19,7 @@ void add_dir_option(CLI::App& command, std::string& dir);
 // Returns `dir` unless it is empty, and otherwise the directory of the default configuration.
 [[nodiscard]] crdt::Result<std::string> peer_dir_or_default(const std::string& dir);
 
+// Adds --site and --site-url. `site` must outlive `command`.
+void add_site_options(CLI::App& command, SiteChoice& site);
+
 }  // namespace node::cli

@@ -357,7 +357,8 @@ void print_change(const MemberChange& changed, const PeersOptions& options) {
     std::cout << name << " was removed permanently. "
               << (options.force ? "The data that it had replicated is kept.\n"
                                 : "All its data is kept.\n")
-              << "Peers disconnect from it as they receive the removal.\n";
+              << "Peers disconnect from it as they receive the removal.\n"
+              << kPrintProxyFilesAgain;
   } else if (member.state == RosterState::kDraining) {
     std::cout << name << " is draining. Its /readyz returns 503, but it still serves requests.\n"
               << "To undo this, run muster peers activate.\n";

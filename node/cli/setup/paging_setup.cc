@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "node/admin/local_sessions.h"
-#include "node/cli/app/parsed_option.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/parsed_option.h"
 #include "node/cli/setup/questions.h"
 #include "node/config/base_url.h"
 #include "node/config/config.h"
@@ -139,14 +139,18 @@ void add_paging_options(CLI::App& command, PagingRequest& request) {
                     "Page through this ntfy server, such as https://ntfy.sh");
 }
 
+std::string public_console_url(const SetupDir& dir) {
+  const std::string shared = dir.setting("/admin/public_url");
+  return shared.empty() ? dir.setting("/site/url") : shared;
+}
+
 crdt::Result<void> set_up_paging(PagingRequest request, bool asks, SetupDir& dir,
                                  std::ostream& out) {
   if (asks && request.smtp_url.empty() && request.ntfy_url.empty() && !dir.has_provider()) {
     if (const auto done = ask_for_provider(request, out); !done) return done;
   }
   const bool has_links = !request.smtp_url.empty() || !request.ntfy_url.empty();
-  if (asks && has_links && request.console_url.empty() &&
-      dir.setting("/admin/public_url").empty()) {
+  if (asks && has_links && request.console_url.empty() && public_console_url(dir).empty()) {
     out << "\nThe links in pages must work on a phone, so they need an HTTPS URL that forwards to\n"
         << dir.setting("/admin/listen") << ".\n"
         << std::flush;
@@ -176,7 +180,7 @@ crdt::Result<std::string> first_sign_in_url(const SetupDir& dir) {
   std::vector<std::string> warnings;
   const auto tokens = open_local_tokens(place->data_dir, rng, warnings);
   if (!tokens) return tokens.error();
-  std::string base = slack::without_console_path(dir.setting("/admin/public_url"));
+  std::string base = slack::without_console_path(public_console_url(dir));
   if (base.empty()) base = "http://" + dir.setting("/admin/listen");
   // Only this peer accepts a signed link, and a load balancer may choose another.
   auto client = AdminClient::open({.config = dir.config_file()});

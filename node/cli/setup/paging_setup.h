@@ -29,4 +29,7 @@ void add_paging_options(CLI::App& command, PagingRequest& request);
 // Creates the peer's own tokens if they are missing.
 [[nodiscard]] crdt::Result<std::string> first_sign_in_url(const SetupDir& dir);
 
+// Returns the shared address, or else the site's, or else an empty string.
+[[nodiscard]] std::string public_console_url(const SetupDir& dir);
+
 }  // namespace node::cli

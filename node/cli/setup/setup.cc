@@ -11,10 +11,10 @@
 #include <string>
 #include "node/admin/settings/own.h"
 #include "node/cli/app/manifest.h"
-#include "node/cli/app/parsed_option.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/cluster/peer_options.h"
 #include "node/cli/cluster/prompt.h"
+#include "node/cli/common/parsed_option.h"
 #include "node/cli/setup/collector.h"
 #include "node/cli/setup/commands.h"
 #include "node/cli/setup/paging_setup.h"
@@ -93,9 +93,10 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   }
   if (plan.personas) step() << "Type /persona and press Connect my profile.\n";
   const std::string sudo = commands.start.starts_with("sudo ") ? "sudo " : "";
-  if (const std::string url = dir.setting("/admin/public_url"); !url.empty()) {
+  if (const std::string url = public_console_url(dir); !url.empty()) {
     step() << "Forward " << url << " to " << dir.setting("/admin/listen")
-           << ". The package's Caddyfile does that.\n";
+           << ". This prints a file for Caddy:\n       " << sudo << "muster proxy caddy"
+           << commands.config << "\n";
   }
   step() << "Open the console, which leads you to a first page. This link signs you in as an\n"
          << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
@@ -164,6 +165,10 @@ int run_setup(SetupOptions& options) {
   SetupPlan plan;
   auto dir = plan_setup(options, plan, out);
   if (!dir) return failed(dir.error(), kUnusable);
+  if (const SiteChoice& site = options.peer.site; !site.name.empty()) {
+    dir->set("/site/name", site.name);
+    if (!site.url.empty()) dir->set("/site/url", site.url);
+  }
   CredentialCollector collector(options, plan, *dir, out);
   auto done = plan.has_slack ? collector.collect() : crdt::Result<void>();
   const bool asks = options.interactive && (plan.created || !plan.has_slack);
@@ -246,6 +251,7 @@ void add_setup(CLI::App& app, Action& action) {
   command->add_option("--operator-dir", peer.operator_dir,
                       "Directory for the operator keys (default: ~/muster-operator)");
   add_address_options(*command, peer.address, peer.listen_addresses);
+  add_site_options(*command, peer.site);
   command->add_flag("--json", options->json, "Print the result as JSON, and ask nothing");
   command->footer(
       "At a terminal, setup asks for what the options leave open. Run it again to continue after\n"

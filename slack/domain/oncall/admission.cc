@@ -3,19 +3,21 @@
 #include "slack/base/text/form.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/runtime/feature/documents.h"
 
 namespace slack::oncall {
 namespace {
 
-crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign_in) {
+crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign_in,
+                                     std::string_view host = {}) {
   if (const auto allowed = may_sign_in(context); !allowed) return allowed.error();
   const Credential link{subject_of(sign_in.caller), context.draw_secret()};
   const bool stored = context.update(link.key(), context.slack_time(), [&](crdt::Edit& edit) {
     add_sign_in(edit, SignInKind::kLink, link.secret, sign_in);
   });
   if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
-  return context.settings().console_url + "/ui/#/link/" + link.text();
+  return sites::working_console_url(context, host) + "/ui/#/link/" + link.text();
 }
 
 }  // namespace
@@ -54,8 +56,9 @@ Caller with_present_rights(OnCallSetup& setup, Caller caller) {
 }
 
 crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
-                                              std::string_view next, crdt::WallTime issued) {
-  auto url = store_link(context, {caller, issued, context.slack_time() + kLinkLifetime});
+                                              std::string_view next, crdt::WallTime issued,
+                                              std::string_view host) {
+  auto url = store_link(context, {caller, issued, context.slack_time() + kLinkLifetime}, host);
   if (url && !next.empty()) *url += '?' + form_encode("next", next);
   return url;
 }
@@ -67,11 +70,13 @@ crdt::Result<std::string> create_link_to_pass_on(FeatureContext& context, const 
       {.caller = caller, .created = now, .expires = now + kLinkLifetime, .needs_press = true});
 }
 
-crdt::Result<std::string> create_link_for_sign_on(FeatureContext& context, const Caller& caller) {
+crdt::Result<std::string> create_link_for_sign_on(FeatureContext& context, const Caller& caller,
+                                                  std::string_view host) {
   const crdt::WallTime now = context.slack_time();
   return store_link(
       context,
-      {.caller = caller, .created = now, .expires = now + kLinkLifetime, .is_renewable = false});
+      {.caller = caller, .created = now, .expires = now + kLinkLifetime, .is_renewable = false},
+      host);
 }
 
 }  // namespace slack::oncall

@@ -22,17 +22,19 @@ namespace slack::oncall {
 
 // Stores a one-time link and returns its address. `next` is the console's path to open, or empty.
 // `issued` is the time of an earlier credential that the link replaces. A revocation after that
-// time ends the link and its session.
+// time ends the link and its session. The link stays at the address that `host` names, if any.
 [[nodiscard]] crdt::Result<std::string> create_sign_in_link(FeatureContext& context,
                                                             const Caller& caller,
                                                             std::string_view next,
-                                                            crdt::WallTime issued);
+                                                            crdt::WallTime issued,
+                                                            std::string_view host);
 // The same, for a link that someone sends on. A mail scanner that opens it does not use it up.
 [[nodiscard]] crdt::Result<std::string> create_link_to_pass_on(FeatureContext& context,
                                                                const Caller& caller);
 // The same, for a user whom the identity provider has just confirmed. Use does not extend the
 // session, because only the provider knows whether the account is still enabled.
 [[nodiscard]] crdt::Result<std::string> create_link_for_sign_on(FeatureContext& context,
-                                                                const Caller& caller);
+                                                                const Caller& caller,
+                                                                std::string_view host);
 
 }  // namespace slack::oncall

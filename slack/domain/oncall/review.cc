@@ -336,6 +336,7 @@ class OnCallReview {
     const AppSettings& settings = peer_.settings;
     const bool has_links = used_.size() > used_.count(kDirectMessages) + used_.count(kPagerDuty);
     if (!has_links || !settings.console_url.starts_with("http://")) return;
+    if (!settings.of<sites::Place>().url.empty()) return;
     const std::string& own = settings.of<PagingSettings>().public_url;
     const std::string& links = own.empty() ? settings.public_url : own;
     if (links.starts_with("https://")) {

@@ -1,6 +1,7 @@
 // The section "oidc" of a peer's configuration. Sign-on and the directory both depend on it.
 #pragma once
 
+#include <set>
 #include <string>
 
 namespace slack {
@@ -13,6 +14,7 @@ struct OidcSettings {
   std::string user_claim{};  // The claim that holds a Slack user id, if there is one.
   bool trust_email = false;  // Accepts addresses that the provider does not mark as verified.
   std::string email_claim = "email";
+  std::set<std::string> sites{};  // Those whose addresses are registered with the provider.
 
   bool operator==(const OidcSettings&) const = default;
 };

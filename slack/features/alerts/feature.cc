@@ -27,13 +27,13 @@ constexpr std::size_t kBeatBodyBytesMax = 16 << 20;  // A job can send its whole
 // Each waits in memory. With one more, all are stored at once, because a refusal could lose alerts.
 constexpr LongKind kLargeDeliveries{"", LongKind::Order::kDeliveries, 4};
 
-// Withholds this peer's heartbeat while no urgent page can be delivered.
+// Withholds this peer's heartbeat while no urgent page can be delivered, or no address works.
 class OwnHeartbeat final : public work::Ticker {
  public:
   OwnHeartbeat(FeatureContext& context, const SelfMonitor& self) : sender_(context), self_(self) {}
 
   [[nodiscard]] std::optional<crdt::Instant> tick() override {
-    return sender_.tick(self_.is_paging_blocked());
+    return sender_.tick(self_.why_withheld() != Withheld::kNot);
   }
   [[nodiscard]] const std::string& error() const { return sender_.error(); }
 
@@ -121,8 +121,7 @@ class AlertFeature final : public Feature {
           with_context(list_heartbeats)},
          {"GET", kSelfWarningsPath, Access::kReader, "What could hide Muster's own trouble",
           [this](const RouteRequest&) {
-            return serve_self_warnings(*setup_, self_->is_paging_blocked(),
-                                       own_heartbeat_->error());
+            return serve_self_warnings(*setup_, self_->why_withheld(), own_heartbeat_->error());
           }},
          {"GET", kMailboxPath, Access::kViewer, "Show whether the mailbox is being read",
           [this](const RouteRequest&) { return mailbox_->serve_status(); }},

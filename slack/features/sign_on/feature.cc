@@ -42,7 +42,8 @@ Hooks sign_on_hooks() {
               {check_oidc_secret}),
        text("user_claim", &OidcSettings::user_claim, kShared),
        text("email_claim", &OidcSettings::email_claim, kShared),
-       flag("trust_email", &OidcSettings::trust_email, kShared)},
+       flag("trust_email", &OidcSettings::trust_email, kShared),
+       list("sites", &OidcSettings::sites, kSharedAlone)},
       if_present(check_oidc)};
   return {.config_sections = {&kSection}, .requests_max = OidcFlow::kRequestsMax};
 }

@@ -4,11 +4,14 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/admission.h"
+#include "slack/domain/sites/addresses.h"
+#include "slack/domain/sites/published.h"
 #include "slack/features/sign_on/find_user.h"
 #include "slack/runtime/feature/refusal.h"
 #include "slack/runtime/feature/web_page.h"
@@ -24,6 +27,12 @@ constexpr std::chrono::seconds kOidcTimeout{8};
 
 std::string flow_value(const std::string& secret, std::string_view name) {
   return to_base64url(hmac_sha256(secret, name));
+}
+
+bool is_registered(const AppSettings& settings, const std::string& site, const std::string& url) {
+  const auto names_site = [&](const std::string& one) { return equal_ignoring_case(one, site); };
+  return url == settings.console_url ||
+         std::ranges::any_of(settings.of<OidcSettings>().sites, names_site);
 }
 
 std::string identifying_claim(const OidcSettings& settings) {
@@ -52,14 +61,19 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
 
 }  // namespace
 
-void OidcFlow::start(const RouteRequest&, const Respond& respond) {
-  discover({context_.settings().of<OidcSettings>(), context_.draw_secret(), respond},
+void OidcFlow::start(const RouteRequest& request, const Respond& respond) {
+  const auto place = sites::place_with_host(context_, request.host);
+  if (place && !is_registered(context_.settings(), place->site, place->url))
+    return respond(leave_site(*place));
+  discover({context_.settings().of<OidcSettings>(), context_.draw_secret(), respond,
+            std::string(request.host)},
            [this](const Attempt& known) { redirect(known); });
 }
 
 void OidcFlow::finish(const RouteRequest& request, const Respond& respond) {
   Attempt attempt{context_.settings().of<OidcSettings>(),
-                  std::string(cookie_in(request.cookies, kFlowCookie)), respond};
+                  std::string(cookie_in(request.cookies, kFlowCookie)), respond,
+                  std::string(request.host)};
   if (attempt.secret.size() != kFlowSecretChars ||
       request.query.at("state") != flow_value(attempt.secret, "state")) {
     return fail(attempt, 400,
@@ -120,8 +134,22 @@ void OidcFlow::discover(Attempt attempt, const std::function<void(const Attempt&
                });
 }
 
-std::string OidcFlow::callback_url() const {
-  return context_.settings().console_url + std::string(kOidcCallbackPath);
+RouteResponse OidcFlow::leave_site(const sites::Place& place) const {
+  const AppSettings& settings = context_.settings();
+  for (const sites::Address& one : sites::addresses_for_links(context_, settings.console_url)) {
+    if (is_registered(settings, one.site, one.url))
+      return redirect_to(crdt::concat(one.url, kOidcStartPath));
+  }
+  return web_page(503, "Single sign-on does not work at this address",
+                  crdt::concat("Go back to the console to request a link.\n\nAn operator can "
+                               "register ",
+                               place.url, kOidcCallbackPath, " with the provider, and then add ",
+                               place.site, " to oidc.sites."));
+}
+
+std::string OidcFlow::callback_url(const Attempt& attempt) const {
+  const auto place = sites::place_with_host(context_, attempt.host);
+  return crdt::concat(place ? place->url : context_.settings().console_url, kOidcCallbackPath);
 }
 
 void OidcFlow::redirect(const Attempt& attempt) const {
@@ -131,7 +159,7 @@ void OidcFlow::redirect(const Attempt& attempt) const {
       endpoint + (!endpoint.contains('?') ? '?' : '&') +
       encode_form({{"response_type", "code"},
                    {"client_id", attempt.settings.client_id},
-                   {"redirect_uri", callback_url()},
+                   {"redirect_uri", callback_url(attempt)},
                    {"scope", "openid email profile"},
                    {"state", flow_value(attempt.secret, "state")},
                    {"nonce", flow_value(attempt.secret, "nonce")},
@@ -142,7 +170,7 @@ void OidcFlow::redirect(const Attempt& attempt) const {
       "Set-Cookie",
       std::string(kFlowCookie) + '=' + attempt.secret +
           "; HttpOnly; SameSite=Lax; Max-Age=" + std::to_string(kFlowLifetime.count()) +
-          (callback_url().starts_with("https:") ? "; Secure" : ""));
+          (callback_url(attempt).starts_with("https:") ? "; Secure" : ""));
   attempt.respond(std::move(response));
 }
 
@@ -151,7 +179,7 @@ void OidcFlow::redeem_code(const Attempt& attempt, const std::string& code) {
   HttpCall call{.url = attempt.provider.token_endpoint,
                 .body = encode_form({{"grant_type", "authorization_code"},
                                      {"code", code},
-                                     {"redirect_uri", callback_url()},
+                                     {"redirect_uri", callback_url(attempt)},
                                      {"code_verifier", flow_value(attempt.secret, "verifier")}}),
                 .content_type = "application/x-www-form-urlencoded"};
   std::optional<HttpCall> unencoded;
@@ -198,7 +226,7 @@ void OidcFlow::sign_in(const Attempt& attempt, const nlohmann::json& claims) {
   const auto user = user_of_claims(context_, attempt.settings, claims);
   const auto caller = user ? oncall::admit_user(context_, *user) : user.error();
   if (!caller) return fail(attempt, 403, caller.error().message);
-  const auto link = oncall::create_link_for_sign_on(context_, *caller);
+  const auto link = oncall::create_link_for_sign_on(context_, *caller, attempt.host);
   if (!link) return fail(attempt, 503, link.error().message);
   RouteResponse response = redirect_to(*link);
   response.headers.emplace_back("Set-Cookie", std::string(kFlowCookie) + "=; Max-Age=0");

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "slack/domain/people/oidc_settings.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/sign_on/oidc.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/route.h"
@@ -35,6 +36,7 @@ class OidcFlow {
     OidcSettings settings;
     std::string secret;  // The cookie's value.
     Respond respond;
+    std::string host;  // Of the browser's request.
     OidcProvider provider{};
   };
 
@@ -50,7 +52,9 @@ class OidcFlow {
   void take_tokens(const Attempt& attempt, const nlohmann::json& tokens);
   void sign_in(const Attempt& attempt, const nlohmann::json& claims);
   void fail(const Attempt& attempt, int status, const std::string& reason);
-  [[nodiscard]] std::string callback_url() const;
+  // Sends a browser from an unregistered site to an address that the provider accepts.
+  [[nodiscard]] RouteResponse leave_site(const sites::Place& place) const;
+  [[nodiscard]] std::string callback_url(const Attempt& attempt) const;
 
   FeatureContext& context_;
   std::size_t requests_ = 0;  // In flight.

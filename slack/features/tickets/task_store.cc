@@ -12,6 +12,7 @@
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/sites/place.h"
 
 namespace slack::tickets {
 namespace {
@@ -103,7 +104,7 @@ std::optional<TicketContent> read_content(FeatureContext& context, const TaskNam
   return TicketContent{to_prose(task->markup(), name_of), comma_list(owners),
                        to_prose(incident::read_incident(document, id).title.value(), name_of),
                        std::string(task->due),
-                       context.settings().console_url + "/ui/#/incidents/" + id.name()};
+                       sites::console_url(context.settings()) + "/ui/#/incidents/" + id.name()};
 }
 
 bool record_attempt(FeatureContext& context, const TaskName& name,

@@ -7,6 +7,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/alert/history_text.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/webhooks/payload.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
@@ -59,7 +60,7 @@ class AlertEventPost final : public work::Message {
     FeatureContext& context = pipeline_.context;
     nlohmann::json data{{"alert", heading_json(alert_, heading)},
                         {"event", alerts::HistoryNarrator(context).json_of(alert_, event)}};
-    data["alert"]["url"] = context.settings().console_url + "/ui/#/alerts/" + alert_;
+    data["alert"]["url"] = sites::console_url(context.settings()) + "/ui/#/alerts/" + alert_;
     std::string body = json_text(
         {{"type", name_of(event.type)}, {"timestamp", timestamp_text(event.at)}, {"data", data}});
     context.request(signed_request(pipeline_.endpoint, "msg_" + to_string(id()), std::move(body),

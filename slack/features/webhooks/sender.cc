@@ -5,6 +5,7 @@
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/notice_record.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/webhooks/payload.h"
 #include "slack/features/webhooks/pipeline.h"
 
@@ -88,7 +89,7 @@ class SignedPost final : public work::Message {
     }
     FeatureContext& context = pipeline_.context;
     const Snapshot snapshot{clearance.incident, *clearance.document, settings_of(context),
-                            context.settings().console_url};
+                            sites::console_url(context.settings())};
     context.request(request_for(pipeline_.endpoint, message_, snapshot, context.cluster_time()),
                     [on_answer = std::move(on_answer)](const HttpResult& result) {
                       on_answer(work::answer_of(result));

@@ -156,6 +156,9 @@ inline constexpr DocumentKind kProviders{"paging/providers", "The cluster's prov
                                          Purge::kLeaves};
 inline constexpr DocumentKind kClusterSettings{
     "cluster/settings", "The cluster's other settings for peers, encrypted", Purge::kLeaves};
+inline constexpr DocumentKind kSites{
+    "cluster/sites", "Each peer's site and listeners, and what its probes of the addresses found",
+    Purge::kLeaves};
 inline constexpr DocumentKind kGrants{
     "cluster/admins", "The granted tokens, with their roles and services", Purge::kLeaves};
 inline constexpr DocumentKind kCutoffs{crdt::kCutoffKey, "The cutoffs of retention and of purges",
@@ -172,7 +175,8 @@ inline constexpr std::array kAll{
     &kSchedule, &kDuties, &kContactStatus, &kTurns, &kPageOutbox, &kScheduleEnds, &kMaintenance,
     &kTeamNews, &kUserGroups, &kTestAnswers, &kLinkKeys, &kZoneRules, &kSecretMarks, &kPerson,
     &kAccount, &kMemberLists, &kNoticeChoices, &kSignIns, &kPersonas, &kPicture, &kSlackToken,
-    &kFollowReport, &kShared, &kProviders, &kClusterSettings, &kGrants, &kCutoffs, &kSelftestRuns};
+    &kFollowReport, &kShared, &kProviders, &kClusterSettings, &kSites, &kGrants, &kCutoffs,
+    &kSelftestRuns};
 // clang-format on
 
 // Both kinds of alert record have this prefix, as do groups, heartbeats and the storm count.

@@ -27,10 +27,15 @@ struct RefusedSender {
 
 using RefusedSenders = std::map<std::string, RefusedSender>;  // By the token's name.
 
+// When an authenticated request last came, by its Host header.
+using Arrivals = std::map<std::string, crdt::WallTime>;
+
 struct PeerFacts {
   bool is_active = true;
   std::vector<OtherPeer> others{};
   RefusedSenders refused_senders{};
+  Arrivals arrivals{};
+  bool has_older_peer = false;  // A member runs the previous release.
 };
 
 }  // namespace slack

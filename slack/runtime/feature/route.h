@@ -84,6 +84,7 @@ struct RouteRequest {
   std::string_view target{};                // The path and the query, as sent.
   std::vector<std::string_view> headers{};  // The value, or "", for each of route.headers.
   crdt::RequestId trace{};                  // Marks its log lines.
+  std::string_view host{};                  // As the client has named it. Not authenticated.
 };
 
 inline constexpr std::size_t kIdempotencyKeyBytesMax = 255;

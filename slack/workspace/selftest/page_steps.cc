@@ -5,6 +5,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/oncall/test_answers.h"
+#include "slack/domain/sites/place.h"
 #include "slack/runtime/feature/refusal.h"
 
 namespace slack::selftest {
@@ -64,7 +65,7 @@ void probe_address(Trial& trial, const std::string& base_url, std::string_view p
 }
 
 void post_test_alert(Trial& trial, const Finish& finish) {
-  probe_address(trial, trial.context.settings().console_url, kTestAlertPath,
+  probe_address(trial, sites::console_url(trial.context.settings()), kTestAlertPath,
                 {.headers = {{"Authorization", "Bearer " + trial.run.plan.secret}},
                  .body = R"({"title": "Self-test"})"},
                 "Monitors send their alerts there. Set admin.public_url to an address that leads "

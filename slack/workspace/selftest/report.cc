@@ -5,6 +5,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/sites/place.h"
 #include "slack/workspace/selftest/page_steps.h"
 
 namespace slack::selftest {
@@ -43,7 +44,8 @@ std::vector<std::string> describe_plan(const AppSettings& settings) {
         "If you choose the persona test, it sets your display name to what it is. If you have no "
         "photo, it sets one and removes it."};
   }
-  lines.push_back("It sends an alert to " + std::string(server_of_url(settings.console_url)) +
+  lines.push_back("It sends an alert to " +
+                  std::string(server_of_url(sites::console_url(settings))) +
                   ", pages you at each of your contacts, and waits for your answer.");
   lines.emplace_back("It pages nobody else, and stores no incident or alert.");
   return lines;

@@ -11,5 +11,5 @@ export async function startBalancer(upstream) {
     response.on("close", () => sent.destroy());
     return false;
   });
-  return { ...balancer, url: balancer.url.replace("127.0.0.1", "muster.test") };
+  return { ...balancer, url: balancer.url.replace("127.0.0.1", "muster.localhost") };
 }

@@ -18,7 +18,7 @@ export class Caddy extends Child {
       .replace("\nmuster.example.com {", `\n${this.url} {`)
       .replace("\n{\n", "\n{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n")
       .replace("127.0.0.1:8080", slack.listen)
-      .replace("127.0.0.1:8081", admin.listen);
+      .replaceAll("127.0.0.1:8081", admin.listen);
     const file = join(this.folder, "Caddyfile");
     writeFileSync(file, site);
     const homes = ["XDG_CONFIG_HOME", "XDG_DATA_HOME"].map((name) => `${name}=${this.folder}`);

@@ -33,7 +33,7 @@ class OnboardCommand : public testing::Test {
     json settings;
     settings["slack"] = {{"client_id", "1.2"},
                          {"client_secret_file", secret},
-                         {"public_url", "https://muster.example.com"},
+                         {"public_url", "https://muster.localhost"},
                          {"workspaces", json::array({"*"})}};
     settings["personas"]["allow_private_addresses"] = true;
     enable_oauth(*cluster, settings).value();
@@ -107,7 +107,7 @@ TEST_F(OnboardCommand, UploadsEachPictureOnceAndASecondRunChangesNothing) {
   EXPECT_THAT(muster({"onboard", input}),
               AllOf(HasSubstr("Changed 6 pairs and uploaded 3 pictures"),
                     HasSubstr("pending consent: U1 U2 U3"),
-                    HasSubstr("https://muster.example.com/slack/install?for=persona")));
+                    HasSubstr("https://muster.localhost/slack/install?for=persona")));
   json users = exported();
   EXPECT_EQ(users["U1"][":palm_tree:"]["name"], "Ann, away");
   EXPECT_EQ(users["U1"][":palm_tree:"]["picture"], node::cli::stored_picture_name(square(1)));

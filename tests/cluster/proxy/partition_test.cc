@@ -188,7 +188,7 @@ TEST_P(SplitBehindProxy, TheSmallerSidePagesIfTheLargerReachesNoProvider) {
   team->phone.await(tests::ProxiedTeam::person(0), "Disk");
 }
 
-// The rules of compose-haproxy.cfg are those of haproxy.cfg, which tests/node/deploy checks.
+// The rules of compose-haproxy.cfg are those of haproxy.cfg, because both have one template.
 INSTANTIATE_TEST_SUITE_P(Shipped, SplitBehindProxy, testing::Values("Caddyfile", "haproxy.cfg"),
                          [](const auto& file) {
                            return file.param.substr(0, file.param.find('.'));

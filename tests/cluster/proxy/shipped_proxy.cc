@@ -19,9 +19,9 @@ std::string local_caddyfile(std::string text, const std::vector<ProxiedPeer>& pe
   }
   substitute(text, "reverse_proxy [{]vars.peer[}] [{]",
              "$&\nheader_down X-Muster-Peer {vars.peer}");
-  substitute(text, " 127.0.0.1:8080", all.slack);
-  substitute(text, " 127.0.0.1:8081", all.admin);
-  substitute(text, "# a 10.0.0.1:8081\n", names);
+  substitute(text, "\ta 127.0.0.1:8081\n", names);
+  substitute(text, "to 127.0.0.1:8080", "to" + all.slack);
+  substitute(text, "to 127.0.0.1:8081", "to" + all.admin);
   substitute(text, "\nmuster.example.com", "\nhttp://" + node::cli::loopback_address(port));
   substitute(text, "\n[{]\n", "\n{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n");
   return text;

@@ -112,7 +112,7 @@ class OneMachine : public testing::Test {
         {"--slack-listen", loopback_address(peer.slack_port())},
         {"--admin-listen", loopback_address(peer.admin_port())},
         {"--url", tests::kPublicUrl},
-        {"--console-url", "https://console.test"},
+        {"--console-url", "https://console.localhost"},
         {"--slack-api-url", slack->url()},
         {"--signing-secret-file", secret("signing", tests::kSigningSecret)},
         {"--bot-token-file", secret("bot", node::cli::kDemoToken)},
@@ -199,7 +199,7 @@ class OneMachine : public testing::Test {
                                                "&state=", query.at("state")),
                                   {{"Cookie", cookie.substr(0, cookie.find(';'))}}};
     const node::HttpAnswer ended = browser.call(callback).value();
-    EXPECT_TRUE(ended.header("location").starts_with("https://console.test/ui/#/link/"))
+    EXPECT_TRUE(ended.header("location").starts_with("https://console.localhost/ui/#/link/"))
         << ended.body;
   }
 

@@ -93,10 +93,10 @@ TEST_F(SetupCommand, WithoutATerminalPrintsTheLinkAndNamesTheMissingFlags) {
 TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   home.set_variable("BOT", std::string(" ") + node::cli::kDemoToken + "\n");
   const CommandResult ran =
-      setup({"--url", "https://muster.example.com/", "--bot-token-env", "BOT",
+      setup({"--url", "https://muster.localhost/", "--bot-token-env", "BOT",
              "--signing-secret-file", home.write("s", "\xEF\xBB\xBFshhh\xC2\xA0\r\n")});
   ASSERT_EQ(ran.code, 0) << ran.output;
-  EXPECT_THAT(ran.output, AllOf(HasSubstr("Forward https://muster.example.com to 127.0.0.1:"),
+  EXPECT_THAT(ran.output, AllOf(HasSubstr("Forward https://muster.localhost to 127.0.0.1:"),
                                 HasSubstr("muster setup --personas"), Not(HasSubstr("shhh"))));
   EXPECT_EQ(config().replica.signing_secret, "shhh");
   EXPECT_THAT(home.text("a/config.json") + home.text("a/setup.json"), Not(HasSubstr("signing")));
@@ -109,7 +109,7 @@ TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   EXPECT_FALSE(config().replica.app.oauth());
   const CommandResult added = setup(oauth, node::cli::kDemoClientSecret);
   EXPECT_THAT(added.output, HasSubstr("only connecting a profile or installing the app confirms"));
-  EXPECT_THAT(added.output, HasSubstr("https://muster.example.com/slack/oauth/callback"));
+  EXPECT_THAT(added.output, HasSubstr("https://muster.localhost/slack/oauth/callback"));
   EXPECT_EQ(config().replica.app.client_secret, node::cli::kDemoClientSecret);
 }
 

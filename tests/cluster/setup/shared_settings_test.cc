@@ -247,11 +247,11 @@ TEST_F(SetOnce, BackupsAddressesAndSignOnStartOnEveryPeer) {
   if (const std::string why = tests::Minio::install(); !why.empty()) GTEST_SKIP() << why;
   const tests::Minio minio;
   move_and_join();
-  set(1, {"urls", "console=https://console.test"});
+  set(1, {"urls", "console=https://console.localhost"});
   set(1, {"oidc", "url=" + hook_url("/"), "client_id=a",
           "client_secret_file=" + secret_file("o", "b")});
   EXPECT_THAT(cluster[3].admin().call("GET", "/api/v1/sign-in").value().body,
-              HasSubstr("https://console.test/api/v1/oidc/start"));
+              HasSubstr("https://console.localhost/api/v1/oidc/start"));
   set(1, {"s3", "endpoint=" + minio.endpoint(), "access_key_id=muster", "bucket=archive",
           "secret_access_key_file=" + secret_file("s3", "wrong"), "backup_seconds=1",
           "export_seconds=1"});

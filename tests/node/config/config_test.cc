@@ -29,7 +29,7 @@ TEST_F(ConfigTest, AppliesDefaultsAndResolvesPathsRelativeToTheFile) {
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->replica.name, "a");
   EXPECT_EQ(config->replica.signing_secret, "shhh");
-  EXPECT_EQ(config->replica.reply_hold_max, std::chrono::milliseconds(25));
+  EXPECT_EQ(config->replica.reply_hold_max, std::nullopt);
   EXPECT_EQ(config->replica.retention.keep, std::chrono::hours(24 * 365));
   EXPECT_EQ(config->replica.gossip.cluster, "demo");
   EXPECT_EQ(config->replica.gossip.identity, key_number(1));
@@ -52,7 +52,7 @@ TEST_F(ConfigTest, ReadsEverySetting) {
   config_json["store"] = {{"map_bytes", 1 << 20}, {"disk_reserve_bytes", 0}};
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
-  EXPECT_EQ(config->replica.reply_hold_max.count(), 0);
+  EXPECT_EQ(config->replica.reply_hold_max, std::chrono::milliseconds(0));
   EXPECT_EQ(config->drain.count(), 700);
   EXPECT_EQ(config->replica.retention.keep, std::chrono::hours(24 * 30));
   EXPECT_EQ(config->data_dir, "/var/lib/muster");

@@ -104,7 +104,7 @@ TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
   EXPECT_THAT(config.member_secrets(), testing::StartsWith("new\nxoxb-2\nxapp-2\n"));
   EXPECT_EQ(config.replica.previous_signing_secret, "shhh");
   EXPECT_EQ(config.replica.app.client_secret, "client-2");
-  EXPECT_EQ(config.replica.reply_hold_max.count(), 1);
+  EXPECT_EQ(config.replica.reply_hold_max, std::chrono::milliseconds(1));
   EXPECT_EQ(config.drain.count(), 2);
   EXPECT_THAT(config.replica.app.workspaces, testing::ElementsAre("T1"));
   EXPECT_EQ(config.body_bytes_max, 5000U);

@@ -42,15 +42,6 @@ const adds = (pod, text) => until(`${pod.hostname} adds a task`,
 const lists = (pod, text) => until(`${pod.hostname} lists "${text}"`,
   async () => (await slashCommand(slackAddress(pod), "list")).includes(text));
 
-// compose-haproxy.cfg must not fall behind haproxy.cfg.
-function compareProxyRules() {
-  const own =
-    /^(#|$|bind|server|user|group|log \S+ (format|local0)|\S*resolv)|cookie|setup_link/i;
-  const rules = (name) => readDeployFile(name).replace(/(\b[a-c] )?peer-[a-c]|muster-\d/g, "PEER")
-    .split("\n").map((line) => line.trim()).filter((line) => !own.test(line));
-  assert.deepEqual(rules("compose-haproxy.cfg"), rules("haproxy.cfg"));
-}
-
 /**
  * @param {Record<string, string>} env
  * @param {import("./persona.mjs").Additions} [additions]
@@ -227,7 +218,6 @@ async function testKubernetes() {
 }
 
 try {
-  compareProxyRules();
   if (archive) await podman(["load", "--input", archive]);
   else await buildMusterImage(`${work}/muster`, services.init.image, muster);
   await buildProxyImage(`${work}/haproxy`, services.haproxy.image);

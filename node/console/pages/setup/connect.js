@@ -5,7 +5,7 @@ import { h, redraw } from "../../ui/dom.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, field, loaded, select, timeAgo } from "../../ui/widgets.js";
 import { copyButton } from "./copy.js";
-import { knownMonitors, monitorOptions, snippetOf } from "./monitors.js";
+import { knownMonitors, monitorOptions, snippetsOf } from "./monitors.js";
 
 /** @import { ServiceStatus } from "../../api/types.js" */
 
@@ -76,11 +76,12 @@ export class ConnectCard {
    * @param {ServiceStatus} status
    * @param {boolean} mayGrant
    */
-  view({ name: service, url, latest_delivery }, mayGrant, look = "") {
+  view({ name: service, url, sites = [], latest_delivery }, mayGrant, look = "") {
     return loaded(this.#monitors, ({ monitors }) => {
       const monitor = monitors.find(({ name }) => name === this.#chosen) ?? monitors[0];
       const token = this.#tokens.get(this.#chosen);
-      const text = snippetOf(monitor, { url, token: token ?? "TOKEN", service });
+      const urls = sites.length > 1 ? sites.map((site) => site.url) : [url];
+      const texts = snippetsOf(monitor, { urls, token: token ?? "TOKEN", service });
       const onclick = () => this.createToken();
       const create = { class: look, "aria-disabled": this.#busy, onclick };
       const advice = mayGrant
@@ -91,8 +92,12 @@ export class ConnectCard {
         "div.card-body.stack",
         field("Monitor", select(monitorOptions(monitors), this.#chosen, choose)),
         h("p", monitor.hint),
-        token ? copyNow(text) : advice,
-        snippetView("Snippet", text),
+        urls.length > 1 &&
+          h("p", "Send to every site, so that alerts arrive while one is down. They page once."),
+        token ? copyNow(texts.join("\n\n")) : advice,
+        texts.map((text, index) =>
+          snippetView(texts.length > 1 ? `Snippet for ${sites[index].name}` : "Snippet", text),
+        ),
         !latest_delivery?.error && deliveryView(latest_delivery),
       );
     });

@@ -5,10 +5,10 @@
 
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/incident.h"
-#include "slack/runtime/feature/worker.h"
 #include "slack/domain/incident/model/restatements.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/model/work_marks.h"
+#include "slack/runtime/feature/worker.h"
 
 namespace slack::incident {
 

@@ -5,6 +5,7 @@
 
 #include "slack/base/markup/markup.h"
 #include "slack/domain/incident/render/moments.h"
+#include "slack/domain/sites/place.h"
 
 namespace slack::incident {
 
@@ -18,7 +19,7 @@ struct PostmortemSource {
 
 // The address of the console's page on which the postmortem is written.
 [[nodiscard]] inline std::string postmortem_url(const AppSettings& settings, const ChannelId& id) {
-  return settings.console_url + "/ui/#/incidents/" + id.name() + "/postmortem";
+  return sites::console_url(settings) + "/ui/#/incidents/" + id.name() + "/postmortem";
 }
 
 [[nodiscard]] std::string postmortem_markdown(const PostmortemSource& source);

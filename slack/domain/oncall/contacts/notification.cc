@@ -38,6 +38,15 @@ std::string Notification::action_label() const {
   return can_acknowledge() ? "Acknowledge" : "Sign in";
 }
 
+std::vector<Notification::Link> Notification::actions() const {
+  std::vector<Link> links{{action_label(), action_url()}};
+  if (second_site && can_acknowledge()) {
+    links.push_back({action_label() + " via " + second_site->label,
+                     second_site->url + link().substr(base_url.size())});
+  }
+  return links;
+}
+
 std::string Notification::callback(std::string_view path) const {
   return base_url + std::string(path) + '?' +
          encode_form({{"t", signs_in ? report_token : token},

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,6 +27,11 @@ struct Notification {
   struct Alert {
     std::string id;
     std::string title;
+  };
+
+  struct Link {
+    std::string label;
+    std::string url;
   };
 
   std::string id;  // The same for every attempt, on every peer.
@@ -64,6 +70,7 @@ struct Notification {
   std::string attempts{};
   // The sender's name, if it is cut off. Links carry it, so that a proxy takes the answer there.
   std::string peer{};
+  std::optional<Link> second_site{};  // Its name and its address.
 
   // Names the subjects, for withdrawing all messages about exactly these.
   [[nodiscard]] std::string tag() const;
@@ -78,6 +85,8 @@ struct Notification {
   // The message's main link, and its label. A link that is too long leaves out `peer`.
   [[nodiscard]] std::string action_url(std::size_t chars_max = std::string::npos) const;
   [[nodiscard]] std::string action_label() const;
+  // The main link, and for a page also the same at a second site.
+  [[nodiscard]] std::vector<Link> actions() const;
 
   [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const;
   // An address that the provider calls. It signs nobody in. See PageAnswers::report().

@@ -5,7 +5,9 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "slack/domain/sites/place.h"
 #include "slack/runtime/feature/settings.h"
 
 namespace slack::oncall {
@@ -65,11 +67,20 @@ struct PagingSettings {
   bool operator==(const PagingSettings&) const = default;
 };
 
-// Where phones and providers reach the cluster, without a trailing slash.
+// Where phones and providers reach the cluster, without a trailing slash. A link that is used at
+// once comes from sites::addresses_for_links() instead.
 [[nodiscard]] inline const std::string& public_base_url(const AppSettings& settings) {
   const std::string& own = settings.of<PagingSettings>().public_url;
   if (!own.empty()) return own;
-  return settings.public_url.empty() ? settings.console_url : settings.public_url;
+  const bool prefers_site =
+      !settings.of<sites::Place>().url.empty() && !sites::is_public(settings, settings.public_url);
+  return settings.public_url.empty() || prefers_site ? sites::console_url(settings)
+                                                     : settings.public_url;
+}
+
+// The addresses from the settings that monitors, browsers and phones use.
+[[nodiscard]] inline std::vector<std::string> shared_urls(const AppSettings& settings) {
+  return {sites::console_url(settings), public_base_url(settings)};
 }
 
 }  // namespace slack::oncall

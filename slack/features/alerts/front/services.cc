@@ -12,6 +12,8 @@
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/typed_names.h"
+#include "slack/domain/sites/addresses.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/alerts/formats/monitors.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/store/events.h"
@@ -41,6 +43,13 @@ nlohmann::json status_json(const crdt::Document& status, const std::string& serv
                    {"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, service))}};
   }
   return out;
+}
+
+nlohmann::json site_urls_json(FeatureContext& context) {
+  nlohmann::json list = nlohmann::json::array();
+  for (const sites::Address& one : sites::public_addresses(context, context.peer_facts(), {}))
+    list.push_back({{"name", one.site}, {"url", one.url}});
+  return list;
 }
 
 }  // namespace
@@ -87,7 +96,8 @@ RouteResponse ServiceDesk::serve(Action action, const RouteRequest& request) {
               {"title", oncall::display_name(reader, oncall::kServiceKeys, name)},
               {"policy", service->policy},
               {"trial", service->is_trial},
-              {"url", context_.settings().console_url},
+              {"url", sites::console_url(context_.settings())},
+              {"sites", site_urls_json(context_)},
               {"may_test", may_test}});
   if (const crdt::Leaf* leaf = status && may_test ? status->winner(kUnreadableBodyPath) : nullptr) {
     const auto body = unpack<UnreadableBody>(leaf->value);

@@ -25,9 +25,9 @@ const ConfigSection* heartbeat_config_section() {
   return &kSection;
 }
 
-std::optional<crdt::Instant> HeartbeatSender::tick(bool is_paging_blocked) {
+std::optional<crdt::Instant> HeartbeatSender::tick(bool is_withheld) {
   const HeartbeatSettings& settings = context_.settings().of<HeartbeatSettings>();
-  if (settings.url.empty() || running_ || is_paging_blocked) return std::nullopt;
+  if (settings.url.empty() || running_ || is_withheld) return std::nullopt;
   const crdt::Instant now = context_.now().steady;
   const std::chrono::seconds pause =
       error_.empty() ? settings.every : std::min(settings.every, kFailedBeatPause);

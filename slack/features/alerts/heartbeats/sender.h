@@ -17,7 +17,7 @@ class HeartbeatSender {
   explicit HeartbeatSender(FeatureContext& context) : context_(context) {}
 
   // Sends nothing while this peer cannot take alerts, or no urgent page can be delivered.
-  [[nodiscard]] std::optional<crdt::Instant> tick(bool is_paging_blocked);
+  [[nodiscard]] std::optional<crdt::Instant> tick(bool is_withheld);
   // Why the latest beat has failed, or "".
   [[nodiscard]] const std::string& error() const { return error_; }
 

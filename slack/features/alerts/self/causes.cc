@@ -119,6 +119,7 @@ void TroubleCauses::add_findings(Troubles& troubles) {
 
 void TroubleCauses::add_to(Troubles& troubles, const PeerFacts& facts) {
   add_peers(troubles, facts);
+  addresses_.add_to(troubles, context_, facts);
   add_findings(troubles);
   for (const auto& [token, refused] : facts.refused_senders) {
     Trouble trouble = trouble_of_sender(token, refused);

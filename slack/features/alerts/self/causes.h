@@ -6,6 +6,7 @@
 #include <string>
 
 #include "slack/domain/alert/model/self_alerts.h"
+#include "slack/features/alerts/self/addresses.h"
 #include "slack/runtime/feature/peer_facts.h"
 
 namespace slack::alerts {
@@ -15,6 +16,9 @@ inline constexpr const char* kDeadPeerCode = "dead-peer";
 inline constexpr const char* kLonePeerCode = "lone-peer";
 inline constexpr const char* kRefusedSenderCode = "refused-sender";
 inline constexpr const char* kRevokedTokenCode = "revoked-token";
+
+// Why a peer withholds its heartbeat. For kNoDelivery, see PagingHealth.
+enum class Withheld { kNot, kNoDelivery, kNoAddress };
 
 class TroubleCauses {
  public:
@@ -32,6 +36,7 @@ class TroubleCauses {
   void add_findings(Troubles& troubles);
 
   FeatureContext& context_;
+  AddressTroubles addresses_;
   Sightings unreachable_since_;  // By name.
   Sightings found_since_;        // By code.
 };

@@ -52,7 +52,7 @@ Finding outage_finding(FeatureContext& context, const Downtime& outage) {
        !is_watched});
 }
 
-RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
+RouteResponse serve_self_warnings(IntakeSetup& setup, Withheld withheld,
                                   const std::string& heartbeat_error) {
   FeatureContext& context = setup.context();
   const auto config = setup.config();
@@ -62,7 +62,11 @@ RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
   if (const auto outage = recent_outage(context)) add(outage_finding(context, *outage));
   for (const Finding& finding : shared_token_findings(context)) add(finding);
   for (const Finding& finding : unmatched_resolution_findings(context)) add(finding);
-  if (is_paging_blocked && sends_own_heartbeat(context)) {
+  for (const Finding& finding : address_findings(context)) add(finding);
+  if (withheld == Withheld::kNoAddress && sends_own_heartbeat(context)) {
+    add({"withheld-heartbeat", "This peer withholds its heartbeat, because no public address works",
+         "Repair a proxy. The heartbeat resumes once an address answers", false});
+  } else if (withheld == Withheld::kNoDelivery && sends_own_heartbeat(context)) {
     add({"withheld-heartbeat",
          "This peer withholds its heartbeat, because no urgent page can be delivered",
          "Repair the provider or the contact. The heartbeat resumes once a page arrives", false});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "slack/features/alerts/front/intake_setup.h"
+#include "slack/features/alerts/self/causes.h"
 #include "slack/features/alerts/self/uptime.h"
 #include "slack/runtime/feature/route.h"
 #include "slack/runtime/hooks/finding.h"
@@ -11,7 +12,7 @@ namespace slack::alerts {
 inline constexpr const char* kSelfWarningsPath = "/api/v1/self-alerts/warnings";
 
 [[nodiscard]] Finding outage_finding(FeatureContext& context, const Downtime& outage);
-[[nodiscard]] RouteResponse serve_self_warnings(IntakeSetup& setup, bool is_paging_blocked,
+[[nodiscard]] RouteResponse serve_self_warnings(IntakeSetup& setup, Withheld withheld,
                                                 const std::string& heartbeat_error);
 
 }  // namespace slack::alerts

@@ -51,7 +51,9 @@ bool is_closed_by_hand(const AlertRecord& record) {
 
 }  // namespace
 
-work::Prefixes SelfMonitor::follows() const { return {documents::kTrouble.prefix}; }
+work::Prefixes SelfMonitor::follows() const {
+  return {documents::kTrouble.prefix, documents::kSites.prefix};
+}
 
 bool SelfMonitor::changed(const work::Change&) {
   review_soon();
@@ -109,7 +111,7 @@ void SelfMonitor::share_page(const std::string& key, Trouble& trouble) {
 
 std::map<std::string, Trouble> SelfMonitor::find_troubles() {
   PagingHealth health = paging_();
-  is_paging_blocked_ = health.is_blocked;
+  why_withheld_ = health.is_blocked ? Withheld::kNoDelivery : Withheld::kNot;
   // The other side has probably delivered what this peer could not.
   if (!reached(returned_at_ + kSettlesAfterReturn))
     std::erase_if(health.troubles, [](const Trouble& one) { return one.urgent_since.has_value(); });
@@ -120,6 +122,8 @@ std::map<std::string, Trouble> SelfMonitor::find_troubles() {
     const std::string key = self_alert_key(trouble.code, trouble.about);
     if (trouble.code == kLonePeerCode && trouble.due <= context_.now().steady)
       share_page(key, trouble);
+    if (trouble.code == kNoAddressCode && trouble.due <= context_.now().steady)
+      why_withheld_ = Withheld::kNoAddress;
     troubles.emplace(key, std::move(trouble));
   }
   return troubles;

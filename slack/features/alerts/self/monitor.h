@@ -34,8 +34,7 @@ class SelfMonitor final : public work::Worker {
   // For a change to any alert.
   void record_changed(const AlertRecord& record);
 
-  // See PagingHealth.
-  [[nodiscard]] bool is_paging_blocked() const { return is_paging_blocked_; }
+  [[nodiscard]] Withheld why_withheld() const { return why_withheld_; }
 
  private:
   struct Memory {
@@ -81,7 +80,7 @@ class SelfMonitor final : public work::Worker {
   crdt::Instant due_at_;  // When something that it waits for is due.
   std::uint64_t log_head_ = 0;
   std::pair<std::size_t, bool> view_;  // How many peers it reaches, and whether it is returning.
-  bool is_paging_blocked_ = false;
+  Withheld why_withheld_ = Withheld::kNot;
 };
 
 }  // namespace slack::alerts

@@ -11,6 +11,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/domain/people/person_json.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/away_commands.h"
 #include "slack/features/paging/front/command_api.h"
@@ -55,7 +56,7 @@ struct PagerDesk {
   }
 
   void link_to(const std::string& path, const std::string& label) {
-    out.last_line('<' + escape(context.settings().console_url + "/ui/#" + path) + '|' + label +
+    out.last_line('<' + escape(sites::working_console_url(context) + "/ui/#" + path) + '|' + label +
                   '>');
   }
 

@@ -8,6 +8,7 @@
 #include "slack/domain/oncall/admission.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/features/paging/send/allowance.h"
 #include "slack/features/paging/send/tickets.h"
 #include "slack/features/paging/send/transmit.h"
@@ -71,7 +72,8 @@ void list_invitation(const OnCallRequest& call, const std::string& token) {
 RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request,
                                  bool signs_in) {
   const auto ticket = redeem_token(context, request.query.at("t"));
-  const std::string expired = context.settings().console_url + "/ui/#/link/";
+  const std::string console = sites::working_console_url(context, request.host) + "/ui/#";
+  const std::string expired = console + "/link/";
   if (!ticket) return redirect_to(expired);
   if (!signs_in) {
     return web_page(200, "Sign in to Muster", "This link is personal, and works once.",
@@ -83,8 +85,7 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
     next = found && ticket->pages.size() == 1 ? found->console_path()
                                               : console_path_of(ticket->pages.front().incident);
   }
-  if (ticket->sign_in_minutes == 0)
-    return redirect_to(context.settings().console_url + "/ui/#" + next);
+  if (ticket->sign_in_minutes == 0) return redirect_to(console + next);
   const auto refuse = [](const crdt::Error& error, int status) {
     return web_page(status, "You are not signed in", "The reason: " + error.message + '.');
   };
@@ -94,7 +95,7 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
   const auto unused = spend_ticket(context, *ticket, *caller);
   if (!unused) return refuse(unused.error(), 503);
   if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
-  const auto link = create_sign_in_link(context, *caller, next, ticket->issued);
+  const auto link = create_sign_in_link(context, *caller, next, ticket->issued, request.host);
   return link ? redirect_to(*link) : refuse(link.error(), 503);
 }
 
@@ -116,9 +117,10 @@ void serve_invitation(const OnCallRequest& call, const Respond& respond) {
       return respond(error_response(503, "this peer cannot store data; try another"));
     list_invitation(call, token);
     call.audit({"signin.link", subject_of({.user = *user})});
-    return respond(json_response({{"url", crdt::concat(public_base_url(call.context.settings()),
-                                                       kSignInPath, "?t=", token)}},
-                                 201));
+    const auto addresses =
+        sites::addresses_for_links(call.context, public_base_url(call.context.settings()));
+    return respond(json_response(
+        {{"url", crdt::concat(addresses.front().url, kSignInPath, "?t=", token)}}, 201));
   }
   const std::optional<Contact> email = call.setup.person(*user).email;
   if (!email || !can_send(call.context, *email)) {

@@ -93,8 +93,10 @@ std::string mail_subject(std::string_view text) {
 
 std::string mail_body(const Notification& notification) {
   std::string text = notification.title + "\n\n";
-  if (!notification.is_only_sign_in())
-    text += notification.action_label() + ": " + notification.action_url() + "\n\n";
+  if (!notification.is_only_sign_in()) {
+    for (const auto& [label, url] : notification.actions())
+      text += crdt::concat(label, ": ", url, "\n\n");
+  }
   text += notification.text + '\n';
   if (notification.signs_in) {
     text += "\nSign in: " + notification.link(kSignInPath) +

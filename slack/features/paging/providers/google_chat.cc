@@ -29,9 +29,11 @@ HttpCall google_chat_call(const Outgoing& outgoing) {
   widgets[0]["textParagraph"]["text"] =
       "<b>" + google_chat_html(notification.title, kPushTitleBytesMax) + "</b><br>" +
       google_chat_html(notification.text, kPushTextBytesMax);
-  nlohmann::json& button = widgets[1]["buttonList"]["buttons"][0];
-  button["text"] = notification.action_label();
-  button["onClick"]["openLink"]["url"] = notification.action_url();
+  for (const Notification::Link& link : notification.actions()) {
+    nlohmann::json& button = widgets[1]["buttonList"]["buttons"].emplace_back();
+    button["text"] = link.label;
+    button["onClick"]["openLink"]["url"] = link.url;
+  }
   const std::string& url = notification.contact.address;
   // With the same id, a repeated request posts nothing.
   return {.url = url + (!url.contains('?') ? '?' : '&') + "requestId=" + notification.id,

@@ -19,21 +19,23 @@ HttpCall with_ntfy_token(const ProviderSettings& settings, HttpCall call) {
 
 HttpCall ntfy_call(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
-  const nlohmann::json acknowledge{{"action", "http"},
-                                   {"label", notification.action_label()},
-                                   {"url", notification.link()},
-                                   {"method", "POST"},
-                                   {"clear", true}};
+  // Apple discards a push of more than 4,096 bytes, and a bundle's link is long.
+  const bool is_long = notification.link().size() > kPushUrlCharsMax;
+  nlohmann::json actions = nlohmann::json::array();
+  for (const auto& [label, url] : notification.actions()) {
+    actions.push_back(
+        {{"action", "http"}, {"label", label}, {"url", url}, {"method", "POST"}, {"clear", true}});
+    if (is_long) break;
+  }
   nlohmann::json body{{"topic", notification.contact.address},
                       {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
                       {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
                       {"priority", 5},
                       {"tags", {"rotating_light"}},
                       {"click", notification.action_url()},
-                      {"actions", nlohmann::json::array({acknowledge})},
+                      {"actions", actions},
                       {"sequence_id", notification.id}};
-  // Apple discards a push of more than 4,096 bytes, and a bundle's link is long.
-  if (notification.link().size() > kPushUrlCharsMax) body["click"] = notification.incident_url;
+  if (is_long) body["click"] = notification.incident_url;
   if (!notification.is_urgent) body.update({{"priority", 3}, {"tags", {"bell"}}});
   if (!notification.can_acknowledge()) body.erase("actions");
   if (notification.is_only_sign_in()) {

@@ -50,8 +50,11 @@ std::string to_inert_markdown(std::string_view text) {
 }
 
 std::string markdown_message(const Notification& notification, std::size_t bytes_max) {
-  const std::string link = '[' + notification.action_label() + "](" +
-                           markdown_link_target(notification.action_url()) + ')';
+  std::string link;
+  for (const auto& [label, url] : notification.actions()) {
+    if (link.size() > kPushUrlCharsMax) break;
+    link += crdt::concat(link.empty() ? "[" : " · [", label, "](", markdown_link_target(url), ")");
+  }
   for (std::size_t bytes = kPushTextBytesMax;; bytes = bytes * 3 / 4) {
     std::string message =
         "**" +

@@ -16,9 +16,9 @@ nlohmann::json teams_paragraph(std::string text, const char* weight) {
 
 HttpCall teams_call(const Outgoing& outgoing) {
   const Notification& notification = outgoing.notification;
-  const nlohmann::json action{{"type", "Action.OpenUrl"},
-                              {"title", notification.action_label()},
-                              {"url", notification.action_url()}};
+  nlohmann::json actions = nlohmann::json::array();
+  for (const auto& [label, url] : notification.actions())
+    actions.push_back({{"type", "Action.OpenUrl"}, {"title", label}, {"url", url}});
   const nlohmann::json card{
       {"type", "AdaptiveCard"},
       {"version", "1.4"},
@@ -26,7 +26,7 @@ HttpCall teams_call(const Outgoing& outgoing) {
        nlohmann::json::array(
            {teams_paragraph(cut_to_bytes(notification.title, kPushTitleBytesMax), "Bolder"),
             teams_paragraph(cut_to_bytes(notification.text, kPushTextBytesMax), "Default")})},
-      {"actions", nlohmann::json::array({action})}};
+      {"actions", actions}};
   const nlohmann::json attachment{{"contentType", "application/vnd.microsoft.card.adaptive"},
                                   {"content", card}};
   return {.url = notification.contact.address,

@@ -65,10 +65,13 @@ std::optional<HttpCall> telegram_registration(const AppSettings& app) {
 template <bool kIsRegistered>
 HttpCall telegram_message(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
+  std::string links;
+  for (const Notification::Link& link : notification.actions()) {
+    if (links.size() <= kPushUrlCharsMax) links.append("\n\n").append(link.url);
+  }
   nlohmann::json message{{"chat_id", notification.contact.address},
                          {"text", cut_to_bytes(notification.title, kPushTitleBytesMax) + "\n\n" +
-                                      cut_to_bytes(notification.text, kPushTextBytesMax) + "\n\n" +
-                                      notification.action_url()},
+                                      cut_to_bytes(notification.text, kPushTextBytesMax) + links},
                          {"link_preview_options", {{"is_disabled", true}}}};
   if (notification.is_notice()) message["disable_notification"] = true;
   // A press goes to the bot's one address. Only the link leads to a peer that is cut off.

@@ -113,7 +113,7 @@ std::string waiting_titles(PageAnswers& answers, const std::vector<WaitingPage>&
 // were sent to that number, and the response names them.
 //
 // Each response costs a text, so numbers that no page is waiting for get none.
-RouteResponse serve_text_reply(const AppSettings&, PageAnswers& answers, const Form& /*query*/,
+RouteResponse serve_text_reply(const std::string&, PageAnswers& answers, const Form& /*query*/,
                                const Form& form) {
   const Provider& sms = *find_provider("sms");
   if (serve_opt_out(answers, sms, form)) return twiml_response("Message", "");
@@ -144,7 +144,7 @@ RouteResponse serve_text_reply(const AppSettings&, PageAnswers& answers, const F
 }
 
 // Voicemail also completes a call. A key press has been reported before, and counts for more.
-RouteResponse serve_delivery_report(const AppSettings&, PageAnswers& answers, const Form& query,
+RouteResponse serve_delivery_report(const std::string&, PageAnswers& answers, const Form& query,
                                     const Form& form) {
   const std::string status(form.has("CallStatus") ? form.at("CallStatus")
                                                   : form.at("MessageStatus"));
@@ -167,7 +167,7 @@ RouteResponse serve_delivery_report(const AppSettings&, PageAnswers& answers, co
   return twiml_response("", "");
 }
 
-RouteResponse serve_key_press(const AppSettings& app, PageAnswers& answers, const Form& query,
+RouteResponse serve_key_press(const std::string& base_url, PageAnswers& answers, const Form& query,
                               const Form& form) {
   if (form.at("Digits") == "1") {
     const auto answer = answers.acknowledge(query.at("t"));
@@ -177,7 +177,7 @@ RouteResponse serve_key_press(const AppSettings& app, PageAnswers& answers, cons
   }
   const int wrong_keys = 1 + crdt::parse_integer<std::uint8_t>(query.at("wrong")).value_or(0);
   if (wrong_keys >= kWrongKeysMax) return twiml_response("Say", "The page was not acknowledged.");
-  std::string again = public_base_url(app) + std::string(kKeyPressPath) + '?';
+  std::string again = base_url + std::string(kKeyPressPath) + '?';
   for (const char* name : {"t", "route", "attempts"})
     again += form_encode(name, query.at(name)) + '&';
   if (!query.at("peer").empty()) again += form_encode("peer", query.at("peer")) + '&';
@@ -192,15 +192,20 @@ Provider::Handler from_twilio(decltype(&serve_key_press) serve, bool needs_ticke
     if (twilio.url.empty()) return error_response(404, "Twilio is not configured");
     const auto form = Form::parse(request.body);
     if (!form) return error_response(400, "invalid form: " + form.error().message);
-    if (!has_twilio_signature(twilio.secret, public_base_url(app) + std::string(request.target),
-                              *form, request.headers.at(0))) {
+    // The signature covers the address, which may be that of any site.
+    const std::array bases{public_base_url(app), crdt::concat("https://", request.host)};
+    const auto base_url = std::ranges::find_if(bases, [&](const std::string& base) {
+      return has_twilio_signature(twilio.secret, crdt::concat(base, request.target), *form,
+                                  request.headers.at(0));
+    });
+    if (base_url == bases.end()) {
       return error_response(403,
                             "the signature does not match; check paging.public_url and "
                             "paging.twilio.auth_token_file");
     }
     if (needs_ticket && !answers.is_valid(request.query.at("t")))
       return twiml_response("Say", "This page is too old.");
-    return serve(app, answers, request.query, *form);
+    return serve(*base_url, answers, request.query, *form);
   };
 }
 

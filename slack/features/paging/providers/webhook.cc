@@ -47,6 +47,8 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
                       {"alert_count", notification.alert_count},
                       {"incident_url", notification.incident_url},
                       {"acknowledge_url", notification.link()}};
+  if (const auto links = notification.actions(); links.size() > 1)
+    data["second_acknowledge_url"] = links.back().url;
   const char* type = pages.empty() ? "page.test" : "page";
   if (notification.is_notice()) {
     type = "notice";

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/features/paging/send/tickets.h"
@@ -155,6 +156,16 @@ std::string peer_for_links(const FeatureContext& context) {
   return 2 * cluster.reachable > cluster.peers ? "" : context.peer_names().front();
 }
 
+// The second address is a site's, because the shared one may lead to the same machine as the first.
+void choose_addresses(FeatureContext& context, Notification& notification) {
+  const auto addresses = sites::addresses_for_links(context, public_base_url(context.settings()));
+  notification.base_url = addresses.front().url;
+  const auto second = std::ranges::find_if(addresses, [&](const sites::Address& one) {
+    return !one.site.empty() && one.site != addresses.front().site;
+  });
+  if (second != addresses.end()) notification.second_site = {second->site, second->url};
+}
+
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const MessageContent& content,
                              bool signs_in) {
@@ -186,10 +197,10 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   if (ticket.pages.size() > 1)
     notification.first_token = issue_token(context, {ticket.user, {ticket.pages.front()}});
   notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
-  notification.base_url = public_base_url(context.settings());
+  choose_addresses(context, notification);
   if (!pages.empty()) {
     notification.incident_url =
-        context.settings().console_url + "/ui/#" +
+        sites::working_console_url(context) + "/ui/#" +
         (ticket.pages.size() == 1 ? pages.front().console_path()
                                   : console_path_of(pages.front().incident));
     const ChannelId channel = content.channel();
@@ -263,9 +274,10 @@ void transmit_notice(FeatureContext& context, const std::string& id, const Recip
   notification.notice = kind;
   notification.is_urgent = false;
   notification.markup = content.markup;
-  notification.base_url = public_base_url(context.settings());
+  choose_addresses(context, notification);
   if (!content.console_path.empty())
-    notification.incident_url = context.settings().console_url + "/ui/#" + content.console_path;
+    notification.incident_url =
+        sites::working_console_url(context) + "/ui/#" + content.console_path;
   if (!content.renews.empty())
     notification.token = issue_token(context, {recipient.user, content.renews});
   users::NameCache names(context);
@@ -287,7 +299,7 @@ std::string send_sign_in_link(FeatureContext& context, const Recipient& recipien
                         "works once, within " +
                         count_of(kTicketLifetime.count(), "day") + '.';
   }
-  notification.base_url = public_base_url(context.settings());
+  choose_addresses(context, notification);
   notification.token =
       issue_token(context, {recipient.user,
                             {},

@@ -4,6 +4,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/admission.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
@@ -50,7 +51,7 @@ Outcome offer_web_link(Session& session) {
     return reply_with("I couldn't make you a link. Please try again.");
   }
   ReplyBuilder out;
-  out.line('<' + escape(context.settings().console_url + "/ui/#/link/" + link.text()) +
+  out.line('<' + escape(sites::working_console_url(context) + "/ui/#/link/" + link.text()) +
            "|Open the Muster console>");
   out.set_summary("Your link to the Muster console");
   out.line("The link signs you in, so don't share it. It works once, within " +

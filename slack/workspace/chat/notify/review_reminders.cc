@@ -9,6 +9,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/sites/place.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
@@ -121,7 +122,8 @@ void ReviewReminders::send(const Account& account, const Digest& digest) {
     out.line("📋 You have " + count_of(digest.follow_up_count, "open follow-up") +
              " from earlier weeks:");
     for (const std::string& line : digest.follow_ups) out.line(line);
-    out.last_line('<' + escape(context_.settings().console_url) + "/ui/#/tasks|Open your tasks>");
+    out.last_line('<' + escape(sites::console_url(context_.settings())) +
+                  "/ui/#/tasks|Open your tasks>");
     paths.push_back(weekly_reminder_path(account.installation));
   }
   const auto on_result = [this, user = account.user, paths](const ApiOutcome& outcome) {

@@ -135,7 +135,7 @@ function threeZonesAreBehindTheRoutesOfHaproxy() {
   for (const [port, name] of [[443, "slack"], [8443, "console"]]) {
     const expected = [...frontends.next().value[1].matchAll(/\{ path(_beg)? (.*?) \}/g)]
       .flatMap(([, prefix, paths]) => paths.split(" ").map((path) => path + (prefix ? "*" : "")))
-      .filter((path) => !forAlerts.includes(path));
+      .filter((path) => !forAlerts.includes(path) && path !== "/readyz");
     assert.deepEqual(forwarded(port, name), expected.sort(), "must follow haproxy.cfg");
     assert.deepEqual(forwarded(port, "alerts"), forAlerts, "must follow haproxy.cfg");
   }

@@ -27,6 +27,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /settings/", "o"},
     {"DELETE /settings/", "o"},
     {"GET /settings-findings", "ro"},
+    {"GET /sites", "ro"},
+    {"GET /paging/probe", "-rsao"},
     {"GET /events", "o"},
     {"POST /forget", "o"},
     {"POST /import", "o"},

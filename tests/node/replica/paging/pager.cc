@@ -41,9 +41,12 @@ void Pager::wait(std::chrono::milliseconds time) {
 void Pager::take(std::size_t peer, const node::PostCall& call) {
   Request request{peer, cluster.now().steady, call.request};
   const std::string& url = request.call.url;
-  if (url.starts_with("https://console.test/") || url.starts_with("https://page.test/")) {
-    answers_.emplace(request.time,
-                     std::pair(peer, node::PostAnswer{call.call, own_address(request)}));
+  if (url.starts_with("https://console.test/") || url.starts_with("https://page.test/") ||
+      url.contains(".muster.test/")) {
+    const slack::HttpResult result = own_address(request);
+    const bool hangs = result.status == 0 && result.error == kTimedOut;
+    answers_.emplace(request.time + (hangs ? call.request.timeout : 0ms),
+                     std::pair(peer, node::PostAnswer{call.call, result}));
     return;
   }
   if (url.starts_with(slack::fake::kTrackerUrl)) {

@@ -36,6 +36,9 @@ using testing::UnorderedElementsAre;
 
 class Pager : public alerts::Desk {
  public:
+  // With this error, a result of `own_address` arrives after the timeout.
+  static constexpr const char* kTimedOut = "there was no response in time";
+
   // Applies the policy "checkout": Ann (U1), and after a minute Bob (U2). Each has one ntfy topic.
   // Critical alerts page it.
   explicit Pager(const json& more = json::object(),
