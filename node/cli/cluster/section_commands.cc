@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "crdt/base/bytes.h"
+#include "node/admin/settings/form.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/cluster/risks.h"
 #include "node/cli/common/status_table.h"
@@ -41,6 +42,21 @@ std::string section_settings_text(const nlohmann::json& described) {
   for (const nlohmann::json& key : slack::child(described, "secrets"))
     text += key.get<std::string>() + "=(hidden) ";
   return slack::escape_control(slack::trim(text));
+}
+
+// Whether the peer uses its file in place of one of the changes. `file` is from describe_form().
+bool is_overridden_by_file(const std::string& name, const nlohmann::json& file,
+                           const nlohmann::json& changes) {
+  const auto section = find_setting_section(name);
+  if (file.is_null() || !section || !section->mixes) return !file.is_null();
+  nlohmann::json own = slack::child(file, "settings");
+  for (const std::string& secret : fields::texts_at(file, "secrets")) own[secret] = true;
+  if (slack::child(own, "enabled") == false) return true;
+  own = with_implied_keys(*section, std::move(own));
+  for (const auto& item : changes.items()) {
+    if (own.contains(item.key())) return true;
+  }
+  return changes.empty();  // The section is removed.
 }
 
 }  // namespace
@@ -94,7 +110,7 @@ void print_section_change(const SectionOptions& options, const nlohmann::json& a
     }
     print_wait(slack::child(answer, "wait"), options.wait);
   }
-  if (!slack::child(answer, "file").is_null()) {
+  if (is_overridden_by_file(name, slack::child(answer, "file"), options.changes)) {
     std::cerr << "Warning: this peer's config.json has "
               << (is_provider ? "paging." : "settings for ") << name
               << (name == kRetentionSection ? ", and the longer period applies"

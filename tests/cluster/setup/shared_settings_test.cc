@@ -186,6 +186,15 @@ TEST_F(SetOnce, OneCommandReplacesSlacksSecretsEverywhere) {
   tests::await(cluster, "a board", [&] { return !slack->messages("C1").empty(); });
 }
 
+TEST_F(SetOnce, WarnsOnlyOfAKeyThatTheFileHas) {
+  const std::string secret = secret_file("x", node::cli::kDemoAppToken);
+  EXPECT_THAT(run(1, {"settings", "set", "slack", "app_token_file=" + secret}),
+              Not(HasSubstr("Warning")));
+  const std::string token = secret_file("t", node::cli::kDemoToken);
+  EXPECT_THAT(run(1, {"settings", "set", "slack", "bot_token_file=" + token}),
+              HasSubstr("which it uses instead"));
+}
+
 TEST_F(SetOnce, AFileThatDiffersIsReportedAndMovesOnlyByChoice) {
   join_others();
   run(1, {"settings", "move", "--wait", "all", "--timeout", "30s"});
