@@ -97,6 +97,14 @@ TEST_F(SecretRotation, ReachesAPeerThatWasDownAndOneThatJoinedThroughIt) {
   EXPECT_EQ(page(4, "Disk"), "/second");
 }
 
+TEST_F(SecretRotation, WorksWithAPeerDownAfterAChangeOfSettings) {
+  cluster[3].kill();
+  tests::await_convergence(cluster, {1, 2});
+  on(1, {"settings", "set", "retention", "days=400"});
+  tests::await_convergence(cluster, {1, 2});
+  EXPECT_THAT(on(1, rotate), HasSubstr("Unreachable: c"));
+}
+
 TEST_F(SecretRotation, TheFilesOfARemovedPeerOpenNothingInALaterBackup) {
   force_out(3);
   EXPECT_THAT(on(1, rotate), HasSubstr("to a, b."));
