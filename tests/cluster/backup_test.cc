@@ -242,4 +242,25 @@ TEST(Backup, ARestoredPeerThatIsAloneAdmitsNobodyUntilTheMissingPeerIsRemoved) {
   EXPECT_EQ(run_as_operator(cluster, {"invite"}).code, 0);
 }
 
+TEST(Backup, RecoveryWorksWithABackupFromBeforeARemoval) {
+  LocalCluster cluster = tests::found_cluster(3);
+  cluster.start_all().value();
+  tests::await_convergence(cluster);
+  tests::run_slack(cluster[1], "add disk full");
+  const std::string backup = cluster.folder() / "backup";
+  run_muster({"backup", "--config", cluster[1].config(), "--to", backup});
+  ASSERT_EQ(run_as_operator(cluster, {"peers", "remove", "c"}).code, 0);
+  cluster.stop_all();
+  for (const int peer : {1, 2}) {
+    fs::remove_all(cluster[peer].store());
+    run_muster({"restore", backup, "--config", cluster[peer].config()});
+    cluster[peer].start().value();
+  }
+  const auto found = run_cli(cluster, {"doctor", "--config", cluster[1].config()});
+  EXPECT_THAT(found.output, AllOf(HasSubstr("old copy"), HasSubstr("peers remove c --force")));
+  const auto removed = run_as_operator(cluster, {"peers", "remove", "c", "--force"});
+  ASSERT_EQ(removed.code, 0) << removed.output;
+  tests::await_convergence(cluster, {1, 2});
+}
+
 }  // namespace
