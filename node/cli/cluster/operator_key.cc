@@ -70,7 +70,8 @@ crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
     auto key = read_operator_key(implied);
     if (key) return key;
     return crdt::Error(key.error().message + "; run this as the user who created the cluster, " +
-                       "or name the key with --operator-key");
+                       "or name the key with --operator-key. If operator.key is lost, name " +
+                       "recovery.key, which works in its place");
   }
   const auto text = read_first_line(file, kTextFileBytesMax);
   if (!text) return text.error();

@@ -372,7 +372,7 @@ void print_change(const MemberChange& changed, const PeersOptions& options) {
 
 int run_change(const PeersOptions& options, const MemberEdit& edit) {
   const auto key = read_operator_key(options.operator_key);
-  if (!key) return failed(key.error(), kUnusable);
+  if (!key && !options.dry_run) return failed(key.error(), kUnusable);
   auto client =
       AdminClient::open(options.peer, AdminClient::kAnswerWithin + PendingRemoval::kTimeout);
   if (!client) return failed(client.error(), kUnusable);
