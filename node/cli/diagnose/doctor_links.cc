@@ -3,6 +3,7 @@
 #include <cerrno>
 #include <chrono>
 #include <cstring>
+#include <future>
 #include <string>
 #include <thread>
 
@@ -17,6 +18,7 @@ namespace {
 constexpr std::chrono::seconds kProbeTimeout{3};
 constexpr std::chrono::milliseconds kLinkPollEvery{100};
 constexpr std::size_t kProbesMax = 8;  // Keeps a run short when a large cluster is unreachable.
+constexpr std::size_t kRemovedProbesMax = 32;  // Each has a thread.
 
 // A timeout proves nothing, because a NAT may not route a machine back to itself.
 void examine_own_address(const gossip::Config& own, DoctorReport& report) {
@@ -105,6 +107,34 @@ std::optional<Finding> probe_link(const std::string& cluster, const nlohmann::js
   return explain_probe(peer, probe, cluster, roster);
 }
 
+// Peers that have removed each other never dial each other, so neither of them can notice it.
+void examine_removed_peers(const gossip::Config& own, AdminClient& client, DoctorReport& report) {
+  const auto roster = client.ask("GET", "/peers");
+  if (!roster) return;
+  std::vector<std::pair<std::string, std::future<bool>>> probes;
+  for (const nlohmann::json& peer : fields::child(*roster, "peers")) {
+    const auto key = gossip::public_key_from_hex(fields::text_at(peer, "key"));
+    if (!key || fields::text_at(peer, "state") != "removed" || probes.size() == kRemovedProbesMax)
+      continue;
+    probes.emplace_back(fields::text_at(peer, "name"),
+                        std::async(std::launch::async, is_removed_by,
+                                   fields::text_at(peer, "address"), *key, own, kProbeTimeout));
+  }
+  fields::Names rivals;
+  for (auto& [name, has_removed_this_peer] : probes) {
+    if (has_removed_this_peer.get()) rivals.push_back(name);
+  }
+  if (rivals.empty()) return;
+  report.add_problem(
+      "split-cluster",
+      fields::peers_subject(rivals, "was removed here, but still runs and has",
+                            "were removed here, but still run and have") +
+          " removed this peer. The two sides exchange no data, and both can page",
+      "Choose one side, and stop the other's peers. Run `muster export` on one of those, and "
+      "`muster import --channels-only` on the side that stays. Then add their machines again with "
+      "`muster invite`");
+}
+
 }  // namespace
 
 void examine_links(const std::optional<Config>& config, const nlohmann::json& status,
@@ -115,6 +145,8 @@ void examine_links(const std::optional<Config>& config, const nlohmann::json& st
   const nlohmann::json& peers = fields::child(status, "peers");
   report.checked.push_back("links with " + plural(peers.size(), "peer"));
   if (config) examine_own_address(config->replica.gossip, report);
+  if (config && fields::has_roster(status))
+    examine_removed_peers(config->replica.gossip, client, report);
   Findings missing;
   for (const nlohmann::json& peer : peers) {
     // check_status() explains a peer that is too old.

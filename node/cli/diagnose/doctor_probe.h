@@ -1,7 +1,7 @@
 // Probes for `muster doctor`: a handshake with a peer, a store's lock and a listener's port.
 //
-// Probes block and leave no trace. A handshake ends once the other side has proven its key, so the
-// probe's own temporary key is never sent.
+// Probes block and leave no trace. The handshake of probe_peer() ends once the other side has
+// proven its key, so the probe's own temporary key is never sent.
 #pragma once
 
 #include <chrono>
@@ -9,6 +9,7 @@
 #include <string>
 
 #include "gossip/crypto/noise_keys.h"
+#include "gossip/protocol/config.h"
 #include "node/findings/finding.h"
 
 namespace node::cli {
@@ -29,6 +30,11 @@ struct PeerProbe {
 [[nodiscard]] PeerProbe probe_peer(const std::string& address, const std::string& cluster,
                                    const std::optional<gossip::PublicKey>& expected,
                                    std::chrono::milliseconds timeout);
+
+// Whether the peer with this key runs at `address`, and answers that the node of `own` is removed.
+// Only that peer learns who asks.
+[[nodiscard]] bool is_removed_by(const std::string& address, const gossip::PublicKey& key,
+                                 const gossip::Config& own, std::chrono::milliseconds timeout);
 
 // Returns the holder of the store's lock, such as "process 7", or "" if it is free.
 [[nodiscard]] std::string holder_of_store(const std::string& dir);
