@@ -10,6 +10,7 @@
 #include "node/admin/audit.h"
 #include "node/admin/old_copy.h"
 #include "node/admin/removal.h"
+#include "node/admin/state_commands.h"
 #include "node/findings/cluster.h"
 #include "slack/base/text/calendar.h"
 
@@ -233,6 +234,9 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
   const auto entry = gossip::read_entry(context.peer->roster().cluster(), *record);
   if (!(entry && may_end_wait(context, *entry)) && refuse_unless_available(context, request))
     return;
+  const gossip::RosterStatus* known =
+      entry ? context.peer->roster().find(entry->member.node_key) : nullptr;
+  const auto before = known == nullptr ? std::nullopt : std::optional(known->member);
   // Submitting an unreadable entry fails, and notes the refusal for GET /peers.
   const auto submitted =
       entry ? submit_audited(context, request, *record,
@@ -243,9 +247,11 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
                   submitted ? entry.error().message : submitted.error().message);
   }
   const gossip::RosterStatus* roster_status = context.peer->roster().find(entry->member.node_key);
+  const bool counts = roster_status && roster_status->member == entry->member;
   answer(context, request,
          {{"state", roster_status ? gossip::name_of(roster_status->member.state) : "unknown"},
-          {"counts", roster_status && roster_status->member == entry->member}});
+          {"counts", counts}});
+  if (counts && before) note_state_command(context, request, *before, entry->member);
 }
 
 void serve_peers_remove(AdminContext& context, const AdminRequest& request) {

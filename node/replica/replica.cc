@@ -6,6 +6,7 @@
 
 #include "crdt/base/deadline.h"
 #include "node/admin/grants.h"
+#include "node/admin/state_commands.h"
 #include "node/core/socket_request.h"
 #include "node/replica/admin_endpoint.h"
 #include "node/replica/expiry_clock.h"
@@ -178,7 +179,11 @@ class Replica::Impl {
     admin_.tick(now);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
-      if (core_.is_current()) keep_earliest(wake_at, secrets_.tick(now.steady));
+      if (core_.is_current()) {
+        keep_earliest(wake_at, secrets_.tick(now.steady));
+        const auto settled = settle_own_state(core_.repository, *core_.peer, core_.config.gossip);
+        if (!settled.deltas.empty()) std::ignore = core_.commit(settled);
+      }
       if (core_.why_unavailable().empty()) {
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }

@@ -161,6 +161,8 @@ inline constexpr DocumentKind kSites{
     Purge::kLeaves};
 inline constexpr DocumentKind kGrants{
     "cluster/admins", "The granted tokens, with their roles and services", Purge::kLeaves};
+inline constexpr DocumentKind kPeerStates{
+    "cluster/states", "When an operator last drained or activated each peer", Purge::kLeaves};
 inline constexpr DocumentKind kCutoffs{crdt::kCutoffKey, "The cutoffs of retention and of purges",
                                        Purge::kLeaves};
 inline constexpr DocumentKind kSelftestRuns{
@@ -175,8 +177,8 @@ inline constexpr std::array kAll{
     &kSchedule, &kDuties, &kContactStatus, &kTurns, &kPageOutbox, &kScheduleEnds, &kMaintenance,
     &kTeamNews, &kUserGroups, &kTestAnswers, &kLinkKeys, &kZoneRules, &kSecretMarks, &kPerson,
     &kAccount, &kMemberLists, &kNoticeChoices, &kSignIns, &kPersonas, &kPicture, &kSlackToken,
-    &kFollowReport, &kShared, &kProviders, &kClusterSettings, &kSites, &kGrants, &kCutoffs,
-    &kSelftestRuns};
+    &kFollowReport, &kShared, &kProviders, &kClusterSettings, &kSites, &kGrants, &kPeerStates,
+    &kCutoffs, &kSelftestRuns};
 // clang-format on
 
 // Both kinds of alert record have this prefix, as do groups, heartbeats and the storm count.
