@@ -271,7 +271,7 @@ Pageable OnCallSetup::person(const std::string& user) {
   if (is_chosen) {
     // An operator may have added contacts concurrently, in place of those that they removed.
     const auto given = std::exchange(person.contacts, chosen->contacts);
-    if (users::heeds_contact_votes(own, contact_ids(given)))
+    if (!chosen->restates && users::heeds_contact_votes(own, contact_ids(given)))
       add_other_contacts(person.contacts, given, chosen->replaced);
   } else if (chosen && listed_contacts(listed) == listed_contacts(config_value(config))) {
     // The two differ in the preview of an apply, which would vote against these too.
@@ -398,16 +398,17 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   if (const crdt::Leaf* applied = config->winner("value")) {
     time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->timestamp.micros)));
   }
-  const auto before = contact_ids(OnCallSetup(context).person(user).contacts);
+  const std::vector<Contact> before = OnCallSetup(context).person(user).contacts;
+  const bool restates = before == contacts && !crdt::injected(crdt::Bug::kUnchangedCommandDropped);
   const auto vote = [&](crdt::Edit& edit) {
-    users::vote_on_contacts(edit, before, contact_ids(contacts));
+    users::vote_on_contacts(edit, contact_ids(before), contact_ids(contacts));
   };
   for (const std::string& id : people.ids_of(user)) {
     if (id != user && !context.update(person_key(id), time, vote)) return false;
   }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
     vote(edit);
-    write_own_contacts(edit, contacts, listed_contacts(config_value(*config)));
+    write_own_contacts(edit, contacts, listed_contacts(config_value(*config)), restates);
   });
 }
 

@@ -54,6 +54,12 @@ bool is_removed_contact(const crdt::Document& person, const std::string& id) {
   return !person.at(crdt::child_path(kContactVotesPath, id)).empty();
 }
 
+bool is_removed_after(const crdt::Document& person, const std::string& id,
+                      crdt::LwwTimestamp time) {
+  const crdt::Leaf* vote = person.winner(crdt::child_path(kContactVotesPath, id));
+  return vote != nullptr && vote->timestamp > time;
+}
+
 // Concurrent lists are merged into one that has neither hash.
 bool heeds_contact_votes(const crdt::Document& person, const ContactIds& listed) {
   const crdt::Leaf* latest = person.winner(kVotingListPath);

@@ -25,6 +25,8 @@ void vote_on_listed_contacts(crdt::Edit& edit, const ContactIds& before, const C
 void erase_contact_votes(crdt::Edit& edit);
 
 [[nodiscard]] bool is_removed_contact(const crdt::Document& person, const std::string& id);
+[[nodiscard]] bool is_removed_after(const crdt::Document& person, const std::string& id,
+                                    crdt::LwwTimestamp time);
 // Whether the votes apply to the operator's list. One that was not stored together with its votes,
 // such as that of a preview, may have added a contact again, so it counts as it is.
 [[nodiscard]] bool heeds_contact_votes(const crdt::Document& person, const ContactIds& listed);

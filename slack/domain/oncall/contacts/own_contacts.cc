@@ -20,9 +20,10 @@ struct StoredOwnList {
   std::string basis;
   std::optional<std::int64_t> erasures{};  // Releases up to 0.4.0 did not set it.
   bool has_voted = false;                  // Releases up to 0.5.0 did not vote on contacts.
+  bool restates = false;
 
   static auto fields(auto& self) {
-    return std::tie(self.json, self.basis, self.erasures, self.has_voted);
+    return std::tie(self.json, self.basis, self.erasures, self.has_voted, self.restates);
   }
 };
 
@@ -53,14 +54,20 @@ std::optional<OwnContacts> read_own_contacts(const crdt::Document& person) {
       .timestamp = latest.timestamp,
       .json = latest.json,
       .basis = latest.basis,
-      .replaced = contact_ids(contacts_in_entry(R"({"contacts":)" + latest.basis + '}'))};
+      .replaced = contact_ids(contacts_in_entry(R"({"contacts":)" + latest.basis + '}')),
+      .restates = latest.restates};
   for (const DatedOwnList& list : lists) {
     add_other_contacts(own.contacts, contacts_in_entry(list.json));
     if (!list.has_voted) break;  // An earlier list could bring back what it has removed.
+    if (latest.restates) break;
   }
   // A list without votes withdrew none, and an operator may have replaced it without casting any.
   if (latest.has_voted) add_other_contacts(own.additions, own.contacts, own.replaced);
   if (std::ranges::none_of(lists, &DatedOwnList::has_voted)) own.exempt = contact_ids(own.contacts);
+  for (const Contact& one : own.contacts) {
+    if (latest.restates && !users::is_removed_after(person, one.id(), latest.timestamp))
+      own.exempt.insert(one.id());
+  }
   return own;
 }
 
@@ -72,10 +79,11 @@ bool stores_own_contacts(const crdt::Document& person) {
   return !person.at(kOwnContactsPath).empty();
 }
 
-void write_own_contacts(crdt::Edit& edit, const std::vector<Contact>& contacts, std::string basis) {
+void write_own_contacts(crdt::Edit& edit, const std::vector<Contact>& contacts, std::string basis,
+                        bool restates) {
   edit.write(kOwnContactsPath,
              pack(StoredOwnList{json_text({{"contacts", to_json(contacts)}}), std::move(basis),
-                                kContactErasures.total(edit.document()), true}));
+                                kContactErasures.total(edit.document()), true, restates}));
 }
 
 void remove_own_contacts(crdt::Edit& edit) { edit.remove(kOwnContactsPath); }

@@ -16,11 +16,12 @@ struct OwnContacts {
   std::vector<Contact> contacts{};
   crdt::WallTime chosen_at{};  // The time of the earliest list.
 
-  // These four describe the latest list.
+  // These five describe the latest list.
   crdt::LwwTimestamp timestamp{};
   std::string json{};            // Like an entry of `people`.
   std::string basis{};           // The operator's list that it replaced, as JSON, or "".
   users::ContactIds replaced{};  // The contacts of that list.
+  bool restates = false;
 
   // Those of `contacts` that outlast a concurrent list of an operator, unless a vote removes them.
   std::vector<Contact> additions{};
@@ -35,8 +36,10 @@ struct OwnContacts {
 // Also counts the lists that read_own_contacts() leaves out.
 [[nodiscard]] bool stores_own_contacts(const crdt::Document& person);
 
-// The same edit must cast the list's votes. See slack/domain/people/removed_contacts.h.
-void write_own_contacts(crdt::Edit& edit, const std::vector<Contact>& contacts, std::string basis);
+// The same edit must cast the list's votes. See slack/domain/people/removed_contacts.h. A list
+// that `restates` what its peer had replaces the earlier lists and votes that its peer lacks.
+void write_own_contacts(crdt::Edit& edit, const std::vector<Contact>& contacts, std::string basis,
+                        bool restates = false);
 void remove_own_contacts(crdt::Edit& edit);
 // For a deleted person. It also voids what is chosen concurrently, and removes the votes.
 void erase_own_contacts(crdt::Edit& edit);
