@@ -3886,6 +3886,9 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Effect'}
         more_effects: {type: integer}
+        restated:
+          description: How many unchanged entries were stored, because a peer is out of reach.
+          type: integer
         shared_with:
           description: Those warnings that are about a manager's change to what other teams use.
           type: array

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "node/admin/apply_plan.h"
@@ -85,18 +86,34 @@ crdt::Result<crdt::DocumentDelta> planned_delta(
   return crdt::DocumentDelta{key, edit.finish()};
 }
 
+// Returns the unchanged keys of the file, if they must be stored. A request with `if_version` asks
+// only for a change to what its sender has read.
+std::set<std::string> keys_to_restate(const AdminContext& context, const AdminRequest& request,
+                                      ApplyPlan& plan) {
+  if (!must_restate(context) || request.query.has("if_version")) return {};
+  std::set<std::string> keys = std::move(plan.listed);
+  for (const PlannedChange& change : plan.changes) keys.erase(change.key);
+  return keys;
+}
+
 // Returns at least one change. Each fits into one message, so another peer gets a small file at
 // once. This peer stores them all in one transaction.
 crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
                                                     const AdminRequest& request,
                                                     const std::string& author,
                                                     std::vector<PlannedChange> planned,
+                                                    const std::set<std::string>& restated,
                                                     std::vector<slack::changes::Rename> renames) {
   constexpr std::size_t kChangeBytesMax = 512 << 10;
   std::ranges::stable_sort(planned, {}, arrival_rank);
   std::ranges::move(people_moved_by(context, planned), std::back_inserter(renames));
   auto deltas = accompanying_deltas(context, request, author, planned);
   if (!deltas) return deltas.error();
+  for (const std::string& key : restated) {
+    const auto document = context.repository.document(config_document_key(key));
+    if (!document) return document.error();
+    deltas->push_back(restating_delta(context, request, author, key, **document));
+  }
   for (const PlannedChange& one : planned) {
     auto delta = planned_delta(context, request, author, one, renames);
     if (!delta) return delta.error();
@@ -116,8 +133,8 @@ crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
 }
 
 crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,
-                                       ApplyPlan plan) {
-  if (plan.changes.empty()) return context.repository.head();
+                                       ApplyPlan plan, const std::set<std::string>& restated) {
+  if (plan.changes.empty() && restated.empty()) return context.repository.head();
   const std::string author = apply_author(request);
   const std::string keys = slack::comma_list(plan.changes, &PlannedChange::key);
   std::string targets;
@@ -128,14 +145,16 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
   }
   const auto seconds =
       std::chrono::floor<std::chrono::seconds>(context.now.wall.time_since_epoch());
-  plan.changes.push_back({.key = std::string(slack::kAppliedKey),
-                          .after = {{"by", author},
-                                    {"at", seconds.count()},
-                                    {"file", request.query.at("file")},
-                                    {"message", request.query.at("message")},
-                                    {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
-  auto parts =
-      changes_for(context, request, author, std::move(plan.changes), plan.proposal->renames);
+  if (!plan.changes.empty()) {
+    plan.changes.push_back({.key = std::string(slack::kAppliedKey),
+                            .after = {{"by", author},
+                                      {"at", seconds.count()},
+                                      {"file", request.query.at("file")},
+                                      {"message", request.query.at("message")},
+                                      {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
+  }
+  auto parts = changes_for(context, request, author, std::move(plan.changes), restated,
+                           plan.proposal->renames);
   if (!parts) return parts.error();
   if (!plan.news.empty()) {
     const std::string key = slack::documents::kTeamNews.key();
@@ -155,7 +174,8 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                         targets,
                         {{"file", std::string(request.query.at("file"))},
                          {"message", std::string(request.query.at("message"))},
-                         {"deleted", deleted}}});
+                         {"deleted", deleted},
+                         {"restated", restated.empty() ? "" : std::to_string(restated.size())}}});
 }
 
 // The version is that of the file's sections, or of only its entries. "none" asks for new entries.
@@ -269,9 +289,13 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   const slack::changes::ImpactScan& scan = (*preview)->scan.value();
   if (const auto refusal = review_effects(request, **stored, scan, plan))
     return refuse_file(refusal->status, crdt::Error(refusal->why));
+  if (prune && !context.peer->complete())
+    plan.warnings.emplace_back("some peers are out of reach, so entries that only they have stay");
   nlohmann::json body = describe_plan(request, plan, scan);
   if (request.query.at("dry_run") == "true") return answer(context, request, body);
-  const auto row = store_plan(context, request, std::move(plan));
+  const std::set<std::string> restated = keys_to_restate(context, request, plan);
+  if (!restated.empty()) body["restated"] = restated.size();
+  const auto row = store_plan(context, request, std::move(plan), restated);
   if (!row) return refuse_file(503, row.error());
   context.answer_when_replicated(request, *row, *concern, std::move(body));
 }

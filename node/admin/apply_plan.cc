@@ -237,6 +237,7 @@ void ApplyPlanner::plan_key(const std::string& key, const std::string& path,
                                 : (message.starts_with('$') ? message.substr(1) : ": " + message)));
     return;
   }
+  plan.listed.insert(key);
   const auto found = stored_.find(key);
   const bool has_siblings = found != stored_.end() && !found->second.siblings.is_null();
   if (!has_siblings && before_.value(key) == text) return;

@@ -6,6 +6,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,7 @@ struct PlannedChange {
 
 struct ApplyPlan {
   std::vector<PlannedChange> changes;
+  std::set<std::string> listed;   // The keys that the file sets or deletes, changed or not.
   std::vector<std::string> kept;  // The paths of stored keys that the file's sections do not list.
   std::vector<std::string> warnings;
   std::vector<std::string> overwrites;       // The warnings about edits in the console.

@@ -119,6 +119,15 @@ std::optional<std::vector<std::string>> review_config_change(
   return value ? plan.warnings : Warnings();
 }
 
+// Written again, a merged entry would yield to each field that another peer has changed.
+bool restates(const AdminContext& context, std::string_view key, const crdt::Document& document,
+              const std::string& value) {
+  const slack::SharedKey* shared = slack::app_hooks().find(key);
+  if (shared == nullptr || !shared->is_merged || !must_restate(context)) return false;
+  const slack::StoredSetting stored = slack::read_setting(document);
+  return stored.is_set() && stored.text == value && stored.siblings.is_null();
+}
+
 // Sets the key to `value`, or deletes it if there is none.
 void change_config(AdminContext& context, const AdminRequest& request,
                    const std::optional<std::string>& value) {
@@ -133,7 +142,7 @@ void change_config(AdminContext& context, const AdminRequest& request,
   if (document == nullptr) return;
   const bool exists = slack::read_entry(*document).has_value();
   // A value that has lost to a concurrent deletion stays until the key is deleted again.
-  if (document->at("value").empty() && !value)
+  if (!value && slack::entry_values(*document).empty())
     return refuse_absent_key(context, request, *document);
   const std::string version = config_version(*document);
   if (*expected && **expected != version && (exists || !(*expected)->empty())) {
@@ -146,7 +155,10 @@ void change_config(AdminContext& context, const AdminRequest& request,
   const auto warnings = review_config_change(context, request, value);
   if (!warnings) return;
   const slack::AuditEvent event{value ? "config.set" : "config.delete", request.rest};
-  auto delta = config_delta(context, request, request.token.name, request.rest, *document, value);
+  auto delta =
+      value && !*expected && restates(context, request.rest, *document, *value)
+          ? restating_delta(context, request, request.token.name, request.rest, *document)
+          : config_delta(context, request, request.token.name, request.rest, *document, value);
   auto deltas =
       accompanying_deltas(context, request, request.token.name,
                           {{.key = request.rest,

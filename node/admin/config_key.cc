@@ -4,12 +4,15 @@
 #include <array>
 #include <utility>
 
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
+#include "node/state/older_peer.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/changes/key_table.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 #include "slack/runtime/derived/settings_copy.h"
 #include "slack/runtime/feature/documents.h"
@@ -31,6 +34,11 @@ bool is_config_prefix(std::string_view text) {
 crdt::Error config_name_error(const char* start) {
   return crdt::Error(start + std::to_string(kConfigKeyBytesMax) +
                      " letters, digits, dots, dashes, underscores and slashes");
+}
+
+// A file that nobody has updated must not bring back someone who has left.
+void state_deletion_of(std::string_view key, crdt::Edit& edit) {
+  slack::state_deletion(edit, /*is_final=*/key.starts_with(slack::users::kPeopleKeys));
 }
 
 }  // namespace
@@ -93,6 +101,7 @@ crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& requ
   crdt::Edit edit = admin_edit(context, request, author, document_key, document);
   const slack::SharedKey* shared = slack::app_hooks().find(key);
   const bool is_merged = shared != nullptr && shared->is_merged;
+  const bool deletes = !json;
   if (is_merged && json && *json != "null") {
     slack::write_entry(edit, *std::move(json));
   } else if (is_merged && shared->is_family()) {  // Deleting a single key takes no access away.
@@ -101,7 +110,24 @@ crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& requ
   } else {
     std::string leaf = slack::write_value_parts(edit, json.value_or(""));
     json ? kConfigRegister.write(edit, std::move(leaf)) : kConfigRegister.clear(edit);
+    slack::withdraw_statements(edit);
   }
+  if (deletes && shared != nullptr && !has_older_peer(context.peer)) state_deletion_of(key, edit);
+  return {document_key, edit.finish()};
+}
+
+// A peer of the previous release ignores statements, and would then page other people.
+bool must_restate(const AdminContext& context) {
+  return !(context.peer->complete() && context.peer->synchronized()) &&
+         !has_older_peer(context.peer) && !crdt::injected(crdt::Bug::kUnchangedCommandDropped);
+}
+
+crdt::DocumentDelta restating_delta(AdminContext& context, const AdminRequest& request,
+                                    const std::string& author, std::string_view key,
+                                    const crdt::Document& document) {
+  const std::string document_key = config_document_key(key);
+  crdt::Edit edit = admin_edit(context, request, author, document_key, document);
+  slack::read_entry(document) ? slack::restate_entry(edit) : state_deletion_of(key, edit);
   return {document_key, edit.finish()};
 }
 

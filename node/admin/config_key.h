@@ -44,4 +44,13 @@ inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document key can ha
                                                const crdt::Document& document,
                                                std::optional<std::string> json);
 
+// Whether a write that looks unchanged must be stored, because another peer may have a change that
+// this one lacks. REQUIRES context.peer.
+[[nodiscard]] bool must_restate(const AdminContext& context);
+// Returns the delta of such a write: it states the value that the key has, or its absence.
+[[nodiscard]] crdt::DocumentDelta restating_delta(AdminContext& context,
+                                                  const AdminRequest& request,
+                                                  const std::string& author, std::string_view key,
+                                                  const crdt::Document& document);
+
 }  // namespace node

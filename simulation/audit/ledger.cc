@@ -80,7 +80,8 @@ AuditLedger::Expected AuditLedger::expected_of(const std::string& action, int st
   if (status == 503 || (status == 409 && action == "data.import")) return Expected::kOptional;
   if (status / 100 != 2) return Expected::kNone;
   if (action == "token.revoke") return one_if(slack::string_at(body, "was") == "granted");
-  if (action == "config.apply") return one_if(!slack::child(body, "changes").empty());
+  if (action == "config.apply")
+    return one_if(!slack::child(body, "changes").empty() || body.contains("restated"));
   if (action == "data.import") return one_if(slack::number_at(body, "changed") > 0);
   // These responses do not show whether the request repeated an earlier one.
   if (action == "forget." && slack::number_at(body, "tasks") == 0) return Expected::kOptional;

@@ -85,7 +85,10 @@ void print_plan(const nlohmann::json& plan) {
   }
   print_effects(plan);
   const std::size_t count = plan["changes"].size();
-  if (count == 0) {
+  if (count == 0 && plan.contains("restated")) {
+    std::cout << "No changes on this peer. Some peers are out of reach, so the file was stored "
+                 "again, to count over earlier changes there.\n";
+  } else if (count == 0) {
     std::cout << "No changes. The cluster already has everything in the file.\n";
   } else if (plan["dry_run"] == true) {
     std::cout << "Dry run: " << plural(count, "change") << " not applied.\n";

@@ -10,6 +10,7 @@
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/removed_contacts.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_entry.h"
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/feature/token_service.h"
 
@@ -45,7 +46,7 @@ std::function<void(crdt::Edit&)> votes_for_entry(OnCallSetup& before, OnCallSetu
 }
 
 bool had_entry(users::PeopleList& people, std::string_view handle) {
-  return !people.reader().document(users::config_key_of(kPeopleKeys, handle)).empty();
+  return has_had_value(people.reader().document(users::config_key_of(kPeopleKeys, handle)));
 }
 
 // Returns the id of the person who has granted the token, or "".

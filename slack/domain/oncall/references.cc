@@ -138,12 +138,13 @@ void review_lost_edits(work::Steps& steps, users::SharedReader& reader, std::str
   const auto keys = [&reader, prefix] { return reader.peer().document_keys(prefix); };
   steps.for_each(keys, [&reader, &findings, family, prefix](const std::string& key) {
     const crdt::Document document = reader.document(key);
-    const crdt::Leaf* edit = document.winner("value");
-    if (edit == nullptr || read_entry(document)) return;
+    if (read_entry(document)) return;
+    const std::vector<const crdt::Leaf*> lost = entry_values(document);
+    if (lost.empty()) return;
     const EntryId entry{family, key.substr(prefix.size())};
     findings.push_back(
         {"concurrent-values",
-         escape_control(edit->origin.author) + " changed " + entry.text() +
+         escape_control(lost.front()->origin.author) + " changed " + entry.text() +
              " while it was deleted, or renamed and changed, on another peer, so all or part of "
              "that change is lost",
          "Make the change again if it is still needed. Then run `muster config delete " +

@@ -85,7 +85,7 @@ crdt::Result<CatalogPtr> read_catalog(FeatureContext& context) {
     if (!document) return document.error();
     const std::string name = key.substr(kModelDocumentPrefix.size());
     if (config_value(*document) == "null" || name == kStatsModel) continue;
-    const crdt::Leaf& leaf = *document->winner("value");
+    const crdt::Leaf& leaf = *entry_values(*document).front();
     DeclaredModel declared{name, leaf.value, leaf.origin.author, time_of(leaf.timestamp)};
     const std::string inputs = read_definition(declared, settings);
     added = add_model(context, std::move(declared), inputs, catalog);

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "crdt/types/mv_register.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
@@ -28,7 +27,7 @@ void add_words(const nlohmann::json& value, std::vector<std::uint64_t>& words) {
 StoredSetting read_setting(const crdt::Document& document) {
   auto text = read_entry(document);
   if (!text) return {};
-  const auto leaves = crdt::MvRegister("value").values(document);
+  const auto leaves = entry_values(document);
   StoredSetting setting{.text = *std::move(text), .set_by = leaves.front()->origin.author};
   for (const crdt::Leaf* leaf : leaves) {
     if (const std::string json = whole_value(document, *leaf); json == setting.text) {

@@ -11,6 +11,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "crdt/types/mv_register.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -25,6 +26,9 @@ constexpr std::string_view kEntryDeletionsPath = "deletions";
 constexpr std::string_view kRemovedPartsPath = "removed";
 constexpr std::string_view kEntryEndsPath = "ended";
 constexpr std::string_view kCarriedValuesPath = "carried";
+constexpr std::string_view kStatementsPath = "stated";
+constexpr const char* kStatedDeletion = "deleted";  // Unlike a restatement, these two are not JSON.
+constexpr const char* kStatedFinalDeletion = "gone";
 constexpr const char* kEndedByMove = "moved";
 constexpr const char* kEndedByDeletion = "deleted";
 constexpr std::uint64_t kEntryEndsKept = 100;
@@ -45,6 +49,10 @@ bool is_team_list(std::string_view field) { return field == "managers" || field 
 bool is_list_of_parts(std::string_view field) {
   return is_permission_field(field) || is_team_list(field) || field == "contacts" ||
          field == "keys";
+}
+
+bool is_granting_field(std::string_view field) {
+  return field == "operator" || field == "email" || field == "slack" || field == "team";
 }
 
 bool has_part(const std::vector<nlohmann::json>& parts, const nlohmann::json& part) {
@@ -119,9 +127,7 @@ nlohmann::json merged_field(const HasVote& has_vote, const std::string& field,
   if (field == "operator" && has_part(kept, false)) return false;
   if (!kept.empty()) return kept.front();
   // Each side has replaced what the other one ended with. A policy still needs its steps.
-  const bool grants =
-      field == "operator" || field == "email" || field == "slack" || field == "team";
-  return parts.size() == values && !grants ? parts.front() : nlohmann::json();
+  return parts.size() == values && !is_granting_field(field) ? parts.front() : nlohmann::json();
 }
 
 void sort_latest_first(std::vector<const crdt::Leaf*>& values) {
@@ -183,6 +189,7 @@ void replace_entry(crdt::Edit& edit, const crdt::Document& former, std::string j
   for (const std::string& path : removals) edit.write(path, "");
   edit.write(kEntryDeletionsPath, pack(deletions_of_entry(document)));
   edit.write(kEntryValuePath, std::move(json));
+  withdraw_statements(edit);
 }
 
 std::string entry_end_path(std::uint64_t count) {
@@ -196,6 +203,7 @@ void end_entry(crdt::Edit& edit, const char* how) {
   if (read_entry(edit.document())) edit.write(entry_end_path(count), how);
   edit.write(kEntryDeletionsPath, pack(count));
   edit.remove(kEntryValuePath);
+  withdraw_statements(edit);
 }
 
 // Returns nothing for a value that an earlier release has stored.
@@ -241,9 +249,8 @@ std::string hash_of_values(const std::vector<const crdt::Leaf*>& values) {
   return to_string(crdt::request_id_of({all}));
 }
 
-}  // namespace
-
-std::optional<std::string> read_entry(const crdt::Document& document) {
+// Disregards the statements.
+std::optional<std::string> written_value(const crdt::Document& document) {
   const crdt::Leaf* latest = document.winner(kEntryValuePath);
   if (latest == nullptr) return std::nullopt;
   const crdt::Document::Siblings counts = document.at(kEntryDeletionsPath);
@@ -262,13 +269,94 @@ std::optional<std::string> read_entry(const crdt::Document& document) {
   return merged_entry([&](const std::string& path) { return !document.at(path).empty(); }, values);
 }
 
+bool is_stated_deletion(const crdt::Leaf& statement) {
+  return statement.value == kStatedDeletion || statement.value == kStatedFinalDeletion;
+}
+
+// Returns null unless a statement is later than every value.
+const crdt::Leaf* latest_statement(const crdt::Document& document) {
+  const crdt::Leaf* statement = document.winner(kStatementsPath);
+  if (statement == nullptr) return nullptr;
+  const crdt::Leaf* value = document.winner(kEntryValuePath);
+  return value == nullptr || value->timestamp < statement->timestamp ? statement : nullptr;
+}
+
+bool gives_access_back(const std::optional<std::string>& written, std::string_view restated) {
+  EntryParts has = parts_of_entry(written.value_or("null"));
+  EntryParts asks = parts_of_entry(restated);
+  if (has.contains("deactivated") && has["deactivated"] != asks["deactivated"]) return true;
+  std::erase_if(asks, [&](const auto& entry) {
+    const auto& [field, parts] = entry;
+    if (field == "team" && !written) return true;  // The team has not lost it to anyone.
+    return !is_list_of_parts(field) && (!is_granting_field(field) || has_part(parts, false));
+  });
+  return !removals_between(asks, std::move(has)).empty();
+}
+
+// Release 0.6.0 states no deletion, and leaves in place the restatements that it has seen.
+bool may_restate(const crdt::Document& document, const std::optional<std::string>& written,
+                 std::string_view restated) {
+  if (!written && (!has_ended_by(document, kStatementsPath, kStatedDeletion) ||
+                   has_ended_by(document, kStatementsPath, kStatedFinalDeletion)))
+    return false;
+  return document.at(kEntryDeletionsPath).empty() || !gives_access_back(written, restated);
+}
+
+}  // namespace
+
+std::optional<std::string> read_entry(const crdt::Document& document) {
+  const crdt::Leaf* statement = latest_statement(document);
+  if (statement != nullptr && is_stated_deletion(*statement)) return std::nullopt;
+  std::optional<std::string> written = written_value(document);
+  if (statement == nullptr) return written;
+  std::string restated = whole_value(document, *statement);
+  if (restated == written || !may_restate(document, written, restated)) return written;
+  return restated;
+}
+
+std::vector<const crdt::Leaf*> entry_values(const crdt::Document& document) {
+  std::vector<const crdt::Leaf*> values =
+      crdt::MvRegister(std::string(kEntryValuePath)).values(document);
+  const crdt::Leaf* statement = latest_statement(document);
+  if (statement != nullptr && !is_stated_deletion(*statement) &&
+      whole_value(document, *statement) != written_value(document))
+    values.insert(values.begin(), statement);
+  return values;
+}
+
+// Up to release 0.4.0, a deletion left no leaf.
+bool has_had_value(const crdt::Document& document) {
+  const std::size_t statements = document.at(kStatementsPath).size();
+  return statements == 0 ? !document.empty() : document.leaf_count() > statements;
+}
+
 void write_entry(crdt::Edit& edit, std::string json) {
   replace_entry(edit, edit.document(), std::move(json));
 }
 
 void delete_entry(crdt::Edit& edit) { end_entry(edit, kEndedByDeletion); }
 
-void move_entry_out(crdt::Edit& edit) { end_entry(edit, kEndedByMove); }
+void restate_entry(crdt::Edit& edit) {
+  edit.write(kStatementsPath, write_value_parts(edit, read_entry(edit.document()).value()));
+  // may_restate() needs the deletions that an earlier restatement has undone.
+  for (const crdt::Leaf& statement : edit.document().at(kStatementsPath)) {
+    if (is_stated_deletion(statement)) edit.keep(statement.dot);
+  }
+}
+
+void state_deletion(crdt::Edit& edit, bool is_final) {
+  is_final |= has_ended_by(edit.document(), kStatementsPath, kStatedFinalDeletion);
+  edit.write(kStatementsPath, is_final ? kStatedFinalDeletion : kStatedDeletion);
+}
+
+void withdraw_statements(crdt::Edit& edit) {
+  if (!edit.document().at(kStatementsPath).empty()) edit.remove(kStatementsPath);
+}
+
+void move_entry_out(crdt::Edit& edit) {
+  end_entry(edit, kEndedByMove);
+  state_deletion(edit, /*is_final=*/true);
+}
 
 void move_entry_in(crdt::Edit& edit, const crdt::Document& former, std::string json) {
   replace_entry(edit, former, std::move(json));

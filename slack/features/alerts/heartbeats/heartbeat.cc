@@ -21,10 +21,9 @@ constexpr std::string_view kJobOutputPath = "output";
 HeartbeatState read_declaration(const crdt::Document& config) {
   HeartbeatState state;
   state.was_declared = !config.version().entries().empty();
-  if (const crdt::Leaf* value = config.winner("value")) {
-    state.declared_at = incident::time_of(value->timestamp);
-    if (auto parsed = parse_stored(value->value, read_heartbeat))
-      state.heartbeat = *std::move(parsed);
+  if (const auto json = read_entry(config)) {
+    state.declared_at = incident::time_of(entry_values(config).front()->timestamp);
+    if (auto parsed = parse_stored(*json, read_heartbeat)) state.heartbeat = *std::move(parsed);
   }
   return state;
 }

@@ -9,6 +9,7 @@
 #include "slack/features/status/site/formats.h"
 #include "slack/features/status/site/html.h"
 #include "slack/runtime/feature/documents.h"
+#include "slack/runtime/feature/shared_entry.h"
 
 namespace slack::status_page {
 namespace {
@@ -45,8 +46,8 @@ crdt::Result<void> Site::read_settings() {
   if (!starts) return starts.error();
   declared_.reset();
   if (*settings)
-    declared_ = {**std::move(settings), incident::read_field(*document, "value").time(),
-                 *std::move(starts)};
+    declared_ = {**std::move(settings),
+                 incident::time_of(entry_values(*document).front()->timestamp), *std::move(starts)};
   has_new_components_ =
       declared_ && std::ranges::any_of(declared_->settings.components, [&](const Component& one) {
         return !declared_->starts.contains(one.id);
