@@ -239,6 +239,9 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "an override or a removal outlasts a concurrent rename or change of handle"},
     {Check::kMailedNameIsKnown, kSafety, "mailed-name-is-known",
      "after healing, every peer warns of a new service that would take recent mail"},
+    {Check::kLaterWriteCounts, kSafety, "later-write-counts",
+     "the later of two changes to the configuration counts, even if one changed nothing on its "
+     "peer"},
     {Check::kSettingIsOnEveryPeer, kSafety, "provider-is-on-every-peer",
      "every peer has each provider and setting of the cluster, and the longest retention"},
     {Check::kUnmatchedResolutionIsShown, kSafety, "unmatched-resolution-is-shown",

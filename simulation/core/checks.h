@@ -142,6 +142,7 @@ enum class Check {
   kCredentialEndsWithPerson,
   kRenameKeepsChange,
   kMailedNameIsKnown,
+  kLaterWriteCounts,
   kSettingIsOnEveryPeer,
   kUnmatchedResolutionIsShown,
   kSelftestCleansUp,

@@ -10,6 +10,9 @@ constexpr Duration kAddedBeforeSplit = 10s;
 constexpr Duration kSplitProbeWait = 5s;
 // A store's size is bounded by the plan's steps, which do not count these cases.
 constexpr std::size_t kSplitCasesMax = 12;
+constexpr std::size_t kUnchangedCasesMax = 8;
+constexpr Duration kSplitNoticedWithin = 7s;
+constexpr Duration kBetweenOrderedWrites = 2s;  // More than good clocks differ.
 
 AdminClient::Question people_question(const nlohmann::json& people) {
   return {"POST", "/apply?wait=local", {{"people", people}}};
@@ -85,29 +88,96 @@ SplitEditWorkload::Case SplitEditWorkload::mailed_names(const std::string& id) {
           .shown = {plain + kWarning, tag + kWarning}};
 }
 
-void SplitEditWorkload::schedule() {
-  const Options& options = context_.plan.options;
-  if (options.alerts == 0) return;
+std::vector<SplitEditWorkload::Case> SplitEditWorkload::unchanged_writes(const std::string& id) {
+  const auto named = [](const std::string& person, const char* first, const char* second) {
+    const auto set = [&](const char* name) {
+      return people_question({{person, {{"name", name}}}});
+    };
+    return Case{.check = Check::kLaterWriteCounts,
+                .person = person,
+                .entry = {{"name", "Original"}},
+                .first = set(first),
+                .second = set(second),
+                .probe = person_question(person),
+                .shown = {second},
+                .hidden = first};
+  };
+  const std::string route = crdt::concat("/api/v1/people/typist", id, "/contacts");
+  const std::string window = "window" + id;
+  const auto declare = [&](const nlohmann::json& value) {
+    return Question{"POST", "/apply?wait=local", {{"maintenance", {{window, value}}}}};
+  };
+  return {named("reverted" + id, "Edited", "Original"),
+          named("edited" + id, "Original", "Edited"),
+          {.check = Check::kLaterWriteCounts,
+           .person = "typist" + id,
+           .entry = entry_with_topics({"desk"}),
+           .first = {"PUT", route, entry_with_topics({"dsek"})},
+           .second = {"PUT", route, entry_with_topics({"desk"})},
+           .probe = {"GET", route, {}},
+           .shown = {"desk"},
+           .hidden = "dsek"},
+          {.check = Check::kLaterWriteCounts,
+           .first = declare({{"match", {{"window", window}}},
+                             {"hours", {{"zone", "UTC"}, {"from", "02:00"}, {"to", "04:00"}}}}),
+           .second = declare(nullptr),
+           .probe = {"GET", "/config/incident/maintenance/" + window, {}},
+           .shown = {"there is no key"}}};
+}
+
+Time SplitEditWorkload::end_of(const Fault& fault) const {
+  return std::min<Time>(fault.at + fault.lasts, context_.plan.options.length);
+}
+
+void SplitEditWorkload::for_each_split(
+    const std::function<void(const Fault&, const std::vector<NodeIndex>&)>& add) {
   for (const Fault& fault : context_.plan.faults) {
     // Only these kinds block everything that the fault's nodes send to the others.
     if (fault.kind != FaultKind::kPartition && fault.kind != FaultKind::kOneWay) continue;
-    if (fault.at < kAddedBeforeSplit || cases_.size() >= kSplitCasesMax) continue;
     std::vector<NodeIndex> others;
-    for (NodeIndex node = 0; node < options.nodes; ++node) {
+    for (NodeIndex node = 0; node < context_.plan.options.nodes; ++node) {
       if (!std::ranges::contains(fault.nodes, node)) others.push_back(node);
     }
-    if (fault.nodes.empty() || others.empty()) continue;
+    if (fault.at >= kAddedBeforeSplit && !fault.nodes.empty() && !others.empty())
+      add(fault, others);
+  }
+}
+
+void SplitEditWorkload::schedule() {
+  if (context_.plan.options.alerts == 0) return;
+  for_each_split([this](const Fault& fault, const std::vector<NodeIndex>& others) {
+    if (cases_.size() >= kSplitCasesMax) return;
     const std::string id = std::to_string(cases_.size());
     for (const Case& one : {removed_contact(id), moved_person(id), mailed_names(id)}) {
       const NodeIndex cut_off = random_.pick(fault.nodes);
       const NodeIndex other = random_.pick(others);
-      schedule_case(cases_.emplace_back(one), cut_off, other, fault);
+      const Time at = 1ms + random_.between(fault.at, (fault.at + end_of(fault)) / 2);
+      schedule_case(cases_.emplace_back(one), cut_off, other, fault, at);
     }
-  }
+  });
+  schedule_unchanged_writes();
+}
+
+void SplitEditWorkload::schedule_unchanged_writes() {
+  const std::size_t count_max = cases_.size() + kUnchangedCasesMax;
+  for_each_split([&](const Fault& fault, const std::vector<NodeIndex>& others) {
+    const Time at = fault.at + kSplitNoticedWithin - kBetweenOrderedWrites;
+    if (cases_.size() >= count_max || fault.at + kSplitNoticedWithin >= end_of(fault)) return;
+    const auto sets_clocks = [&](const Fault& other) {
+      return (other.kind == FaultKind::kClockStep || other.kind == FaultKind::kFarClock) &&
+             other.at < end_of(fault) && end_of(other) + kAddedBeforeSplit >= fault.at;
+    };
+    if (std::ranges::any_of(context_.plan.faults, sets_clocks)) return;
+    for (Case& one : unchanged_writes(std::to_string(cases_.size()))) {
+      one.pause = kBetweenOrderedWrites;
+      const NodeIndex cut_off = random_.pick(fault.nodes);
+      schedule_case(cases_.emplace_back(std::move(one)), cut_off, random_.pick(others), fault, at);
+    }
+  });
 }
 
 void SplitEditWorkload::schedule_case(Case& one, NodeIndex cut_off, NodeIndex other,
-                                      const Fault& fault) {
+                                      const Fault& fault, Time at) {
   std::deque<std::pair<NodeIndex, Question>> requests{{cut_off, one.first}};
   if (!one.person.empty()) {
     context_.scheduler.at(fault.at - kAddedBeforeSplit, [this, &one, other] {
@@ -116,11 +186,14 @@ void SplitEditWorkload::schedule_case(Case& one, NodeIndex cut_off, NodeIndex ot
     for (const NodeIndex peer : {cut_off, other})
       requests.emplace_front(peer, person_question(one.person));
   }
-  const Time end = std::min<Time>(fault.at + fault.lasts, context_.plan.options.length);
-  const Time at = 1ms + random_.between(fault.at, (fault.at + end) / 2);
-  requests.emplace_back(other, one.second);
-  context_.scheduler.at(at, [this, &one, requests, end] {
-    ask_in_turn(requests, [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
+  const auto second = [this, &one, other, end = end_of(fault)] {
+    ask_in_turn({{other, one.second}},
+                [this, &one, end] { one.is_confirmed = context_.scheduler.now() < end; });
+  };
+  context_.scheduler.at(at, [this, &one, requests, second] {
+    ask_in_turn(requests, [this, &one, second] {
+      one.pause == Duration() ? second() : void(context_.scheduler.after(one.pause, second));
+    });
   });
 }
 

@@ -5,6 +5,8 @@
 //    contact that the other side added is kept, unless an operator has replaced that list.
 // 2. Someone whom one side deactivated stays so, although the other side gave them a new handle.
 // 3. Whoever adds a service is warned if either side has had mail for that name.
+// 4. Of two writes to a name, a list of contacts or a maintenance window, the later one counts,
+//    although one of them changed nothing on its side. That needs a long partition and good clocks.
 //
 // A case is excused unless both peers had its person, and confirmed their changes before the
 // partition ended. Otherwise the second change may have knowingly undone the first.
@@ -39,6 +41,7 @@ class SplitEditWorkload final : public Workload {
     Question probe;                  // For every peer, after healing.
     std::vector<std::string> shown;  // The probe's answer must have these texts,
     std::string hidden{};            // and lack this one.
+    Duration pause{};                // Between the two changes.
     bool is_confirmed = false;
   };
 
@@ -46,8 +49,14 @@ class SplitEditWorkload final : public Workload {
   [[nodiscard]] Case removed_contact(const std::string& id);
   [[nodiscard]] Case moved_person(const std::string& id);
   [[nodiscard]] static Case mailed_names(const std::string& id);
+  [[nodiscard]] static std::vector<Case> unchanged_writes(const std::string& id);
 
-  void schedule_case(Case& one, NodeIndex cut_off, NodeIndex other, const Fault& fault);
+  // Calls `add` for each partition that is late enough, with the peers that it does not cut off.
+  void for_each_split(const std::function<void(const Fault&, const std::vector<NodeIndex>&)>& add);
+  void schedule_unchanged_writes();
+  // The first change is made at `at`.
+  void schedule_case(Case& one, NodeIndex cut_off, NodeIndex other, const Fault& fault, Time at);
+  [[nodiscard]] Time end_of(const Fault& fault) const;
   // Stops at the first request that fails, and then does not call `then`.
   void ask_in_turn(std::deque<std::pair<NodeIndex, Question>> requests,
                    const std::function<void()>& then);
