@@ -38,6 +38,28 @@ std::string crossed_shifts_text(const Addressee& to, const std::string& name,
   return "On call for " + to.bold(name) + " is " + listed_some(turns, shifts.size()) + '.';
 }
 
+// The times between `start` and `end` in which each of the people is away.
+using AwayTimes = std::vector<std::pair<std::string, Interval>>;
+
+AwayTimes away_times_of(OnCallSetup& setup, const std::set<std::string>& people,
+                        crdt::WallTime start, crdt::WallTime end) {
+  AwayTimes all;
+  for (const std::string& person : people) {
+    for (const Interval& time : times_of(setup.absences(person))) {
+      if (time.first < end && start < time.second && all.size() < kCrossedShiftsNamedMax)
+        all.emplace_back(person, time);
+    }
+  }
+  return all;
+}
+
+std::string away_times_text(const Addressee& to, const AwayTimes& all) {
+  std::string text;
+  for (const auto& [person, time] : all)
+    text += crdt::concat(mention(person), " is still away", to.span(time.first, time.second), ". ");
+  return text;
+}
+
 // For the authors who have asked for a swap, or withdrawn one.
 std::string open_swaps_text(const Swaps& swaps, const Decisions& crossed) {
   std::set<std::string> askers;
@@ -89,10 +111,13 @@ std::vector<Crossing> crossed_shifts(FeatureContext& context, const std::string&
     const auto shifts = shifts_between(*schedule, setup.peer().utc_offset, start,
                                        std::min<crdt::WallTime>(end, start + kLookAhead));
     const std::string swaps = open_swaps_text(Swaps(context, setup, present, *schedule), crossed);
-    crossings.push_back(
-        {std::move(crossed),
-         [=](const Addressee& to) { return crossed_shifts_text(to, present, shifts) + swaps; },
-         "/on-call?schedule=" + present, std::move(people)});
+    const AwayTimes away = away_times_of(setup, people, start, end);
+    crossings.push_back({std::move(crossed),
+                         [=](const Addressee& to) {
+                           return away_times_text(to, away) +
+                                  crossed_shifts_text(to, present, shifts) + swaps;
+                         },
+                         "/on-call?schedule=" + present, std::move(people)});
   }
   return crossings;
 }
