@@ -1,6 +1,7 @@
 #include "slack/domain/incident/change/undo.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
@@ -47,12 +48,21 @@ void revert_paging(Draft& draft, const Activity& activity, const Event& event) {
   answer_page(draft, *page, cancel);
 }
 
+// The change has won over values that its peer lacked, so those hold again.
+void yield_to_rivals(Draft& draft, const FieldId& id) {
+  const std::vector<const crdt::Leaf*> rivals = draft.field(id).rivals;
+  change_field(draft, id, value_of(draft.document(), id, *rivals.front()));
+  for (const crdt::Leaf* rival : rivals | std::views::drop(1)) draft.edit().keep(rival->dot);
+}
+
 void revert_field(Draft& draft, const FieldId& id, const Event& event) {
   const std::string current = draft.value(id);
   // Reverting a section would also discard its other versions.
   if (id.kind == FieldKind::kSection && draft.field(id).in_conflict()) {
     return draft.refuse({"Someone else has edited that section too. Change it in the console."});
   }
+  if (current == event.after && shows_conflicts(id.kind) && draft.field(id).in_conflict())
+    return yield_to_rivals(draft, id);
   if (current == event.after || current == event.before) {
     return change_field(draft, id, event.before);
   }
