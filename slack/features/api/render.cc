@@ -13,6 +13,7 @@
 #include "slack/domain/incident/model/reminders.h"
 #include "slack/domain/incident/render/merge_report.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/oncall/names.h"
 #include "slack/domain/people/person_json.h"
 
@@ -151,6 +152,7 @@ nlohmann::json Renderer::task(const crdt::Document& document, const Task& task) 
 
 nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict& conflict) {
   const FieldId& id = conflict.id;
+  const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
   std::vector<const crdt::Leaf*> leaves{conflict.field.shown};
   leaves.insert(leaves.end(), conflict.field.rivals.begin(), conflict.field.rivals.end());
   nlohmann::json values = nlohmann::json::array();
@@ -158,13 +160,13 @@ nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict
     const std::string value = value_of(document, id, *leaf);
     const bool literal = id.kind == FieldKind::kText || id.kind == FieldKind::kTitle ||
                          id.kind == FieldKind::kStatus;
+    const std::string phrase = conflict_phrase(owner ? &*owner : nullptr, id, value, settings_);
     values.push_back({{"choice", choice_of(*leaf)},
-                      {"text", text(literal ? value : value_phrase(id, value, settings_))},
+                      {"text", text(literal ? value : phrase)},
                       {"by", person(leaf->origin.author)},
                       {"at", timestamp_text(time_of(leaf->timestamp))},
                       {"shown", leaf == conflict.field.shown}});
   }
-  const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
   std::string label = text(field_phrase(id, owner ? owner->label() : ""));
   if (owner && id.kind != FieldKind::kDue) {
     label += id.kind == FieldKind::kText     ? " text"

@@ -219,6 +219,11 @@ void apply_field(Draft& draft, const SetField& set) {
   const std::string current = draft.value(id);
   const bool stale = set.shown && field.shown != nullptr &&
                      freshness_of(draft.document(), id.path(), *set.shown) != Freshness::kCurrent;
+  if (set.shown && !stale && id.kind == FieldKind::kAssignee && set.value == kOn) {
+    // The conflict was shown as a choice between people.
+    for (const std::string& user : draft.task(id.task)->replacements_of(id.subject))
+      draft.set({id.kind, id.task, user}, std::string(kOff));
+  }
   if (set.shown && !stale) draft.mark_as_seen(id);
   if (!stale || (current == set.value && !field.in_conflict())) {
     return change_field(draft, id, set.value);

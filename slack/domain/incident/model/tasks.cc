@@ -303,6 +303,20 @@ std::vector<std::string> Task::assignees() const {
   return users;
 }
 
+std::vector<std::string> Task::replacements_of(std::string_view user) const {
+  std::vector<std::string> users;
+  const auto replaced = std::ranges::find(people, user, &Assignee::user);
+  if (replaced == people.end() || replaced->assigned() || !replaced->field.in_conflict())
+    return users;
+  // A MissedWrite keeps the low half of its command's id.
+  const std::uint64_t command = replaced->field.shown->origin.request.low;
+  for (const Assignee& person : people) {
+    if (person.assigned() && person.field.shown->origin.request.low == command)
+      users.emplace_back(person.user);
+  }
+  return users;
+}
+
 std::string Task::markup() const {
   return text.shown == nullptr ? "" : markup_of(*text.shown, markups);
 }

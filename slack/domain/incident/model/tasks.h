@@ -102,6 +102,8 @@ struct Task {
   // Whether it needs attention. A task whose status is in conflict may not be finished.
   [[nodiscard]] bool open(const StatusSet& statuses) const;
   [[nodiscard]] std::vector<std::string> assignees() const;
+  // If the user's assignment is in conflict: the assignees whom it was given to in their place.
+  [[nodiscard]] std::vector<std::string> replacements_of(std::string_view user) const;
   // Its text as markup.
   [[nodiscard]] std::string markup() const;
 };

@@ -13,6 +13,13 @@ namespace {
 
 constexpr std::string_view kIncidentSubject = "i";
 
+struct StoredWorkMark {
+  WorkStage stage = WorkStage::kOpen;
+  std::chrono::seconds since{0};  // Release 0.6.0 stored none.
+
+  static auto fields(auto& self) { return std::tie(self.stage, self.since); }
+};
+
 struct SeenWork {
   std::uint64_t user = 0;     // The hash of the mark's path.
   std::uint64_t request = 0;  // The high half of the id.
@@ -54,7 +61,8 @@ void add_if_unseen(EndedSubject& subject, const crdt::Leaf& mark,
                    const std::vector<SeenWork>& seen) {
   const SeenWork own = seen_work_of(mark);
   UnseenWork work{crdt::unescape_part(mark.path.substr(mark.path.rfind('/') + 1)),
-                  mark.origin.request, own.time, crdt::WallTime()};
+                  mark.origin.request, own.time, crdt::WallTime(),
+                  crdt::WallTime(unpack<StoredWorkMark>(mark.value).since)};
   for (const SeenWork& other : seen) {
     if (other.request == own.request) return;
     if (other.user == own.user) work.seen_until = std::max(work.seen_until, other.time);
@@ -91,7 +99,10 @@ void write_work_mark(crdt::Edit& edit, const std::string& task, WorkStage stage)
   const auto* group = edit.document().find_group(name);
   if (group != nullptr && group->second.size() >= kWorkMarksMax && edit.document().at(path).empty())
     return;
-  edit.write_with_timestamp(path, pack(stage), edit.time(), {edit.origin().request, {}});
+  StoredWorkMark mark{stage, second_of(edit.time())};
+  for (const crdt::Leaf& earlier : edit.document().at(path))
+    mark.since = std::min(mark.since, unpack<StoredWorkMark>(earlier.value).since);
+  edit.write_with_timestamp(path, pack(mark), edit.time(), {edit.origin().request, {}});
 }
 
 void write_ending(crdt::Edit& edit, const std::string& task, WorkStage stage) {
@@ -123,7 +134,8 @@ std::vector<EndedSubject> find_ended_work(const crdt::Document& document, const 
     }
     const auto seen = work_seen_at_end(document, subject);
     for (const crdt::Leaf& mark : group->second) {
-      if (seen && mark.path != group->first && unpack<WorkStage>(mark.value) < subject.stage)
+      if (seen && mark.path != group->first &&
+          unpack<StoredWorkMark>(mark.value).stage < subject.stage)
         add_if_unseen(subject, mark, *seen);
     }
     if (!subject.unseen.empty()) found.push_back(std::move(subject));

@@ -1,6 +1,7 @@
 // Finds work on an incident or a task that was ended by someone who had not seen that work.
 //
-//   w/<subject>/<user>  a *work mark*: the user's latest change, and the stage after it
+//   w/<subject>/<user>  a *work mark*: the user's latest change, the stage after it, and the time
+//                       of their first change that got a mark
 //   w/<subject>         an *ending*: the stage, and the work marks that its peer had
 //
 // The subject is a task's id, or "i" for the incident. A mark of an earlier stage that no ending
@@ -44,6 +45,7 @@ struct UnseenWork {
   crdt::RequestId request;    // Of the user's latest change.
   crdt::WallTime time;        // Of that change.
   crdt::WallTime seen_until;  // The time of the user's last change that was seen, or the epoch.
+  crdt::WallTime since;       // Earlier changes got no mark, so they may have been seen too.
 };
 
 struct EndedSubject {

@@ -12,13 +12,16 @@
 #include "slack/domain/incident/model/work_marks.h"
 #include "slack/domain/incident/render/narrate.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/domain/people/people.h"
 
 namespace slack::incident {
 namespace {
 
 constexpr std::size_t kUnseenDeedsMax = 4;  // For each person. The timeline has the others.
 constexpr std::size_t kDeedCharsMax = 300;
+constexpr std::size_t kValueLabelCharsMax = 40;
 
 std::string party_of(const crdt::Leaf& leaf) {
   return is_alert_source(leaf.origin.author) ? "an alert" : mention(leaf.origin.author);
@@ -59,6 +62,12 @@ class MergeReporter {
  private:
   [[nodiscard]] Offer offer(std::string label, const FieldId& field, std::string_view value) const {
     return {std::move(label), {set_if_unchanged(document_, field, value)}};
+  }
+
+  // A button's label cannot show a mention or a link.
+  [[nodiscard]] std::string label_for(std::string_view markup) const {
+    users::NameCache names(context_);
+    return unescape(escaped(to_prose(markup, std::ref(names)), kValueLabelCharsMax));
   }
 
   // Returns nothing for a task that has been purged.
@@ -118,23 +127,29 @@ class MergeReporter {
     return *history_;
   }
 
-  std::string unseen_deeds(const std::string& task, const UnseenWork& work) {
-    const History& activities = history();
+  // REQUIRES that history() has been read.
+  [[nodiscard]] std::vector<std::string> deeds_in(const Activity& activity) const {
     const Narrator narrator{.settings = settings_,
                             .task = task_lookup(tasks_),
                             .note_chars_max = kDeedCharsMax,
                             .names_presets = true};
+    std::vector<std::string> deeds = narrator.deeds(activity);
+    for (std::string& deed : deeds) deed = excerpt(deed, kDeedCharsMax);
+    return deeds;
+  }
+
+  std::string unseen_deeds(const std::string& task, const UnseenWork& work) {
     std::vector<std::string> deeds;
-    for (const Activity& activity : activities) {
-      const bool is_between = activity.time > work.seen_until && activity.time <= work.time;
+    for (const Activity& activity : history()) {
+      const bool is_between = activity.time > work.seen_until && activity.time >= work.since &&
+                              activity.time <= work.time;
       if (activity.actor != work.user || !(is_between || activity.request == work.request))
         continue;
       Activity part = activity;
       std::erase_if(part.events, [&](const Event& event) {
         return is_page_progress(event.type) || (!task.empty() && event.task != task);
       });
-      for (const std::string& deed : narrator.deeds(part))
-        deeds.push_back(excerpt(deed, kDeedCharsMax));
+      deeds.append_range(deeds_in(part));
     }
     if (deeds.size() > kUnseenDeedsMax) {
       const std::size_t omitted = deeds.size() - kUnseenDeedsMax;
@@ -179,6 +194,22 @@ class MergeReporter {
     item.time = time_of(end.timestamp);
   }
 
+  // A peer that had the work would have refused all of an undo that removes its task.
+  void describe_rest_of_undo(MergeItem& item, const EndedSubject& subject) {
+    if (subject.task.empty() || subject.stage != WorkStage::kRemoved) return;
+    const auto undo = std::ranges::find(history(), subject.end->origin.request, &Activity::request);
+    if (undo == history().end() || undo->undoes == crdt::RequestId()) return;
+    Activity rest = *undo;
+    rest.undoes = {};
+    std::erase_if(rest.events, [&](const Event& event) { return event.task == subject.task; });
+    std::vector<std::string> deeds = deeds_in(rest);
+    if (deeds.empty()) return;
+    const std::size_t count = deeds.size();
+    deeds.resize(std::min(count, kUnseenDeedsMax));
+    item.text += "\nThe same undo also " + listed_some(std::move(deeds), count) + '.';
+    item.offers.insert(item.offers.begin(), {"Restore all", offer_to_restore(*subject.end).press});
+  }
+
   void add_ended(const EndedSubject& subject) {
     const auto name = subject.task.empty() ? "the incident" : task_phrase(subject.task);
     if (!name) return;
@@ -192,6 +223,7 @@ class MergeReporter {
       item.time = std::max(item.time, work.time);
       requests.insert(to_string(work.request));
     }
+    describe_rest_of_undo(item, subject);
     item.id =
         crdt::request_id_of({"ended", subject.task, listed({requests.begin(), requests.end()})});
     items_.push_back(std::move(item));
@@ -236,12 +268,9 @@ class MergeReporter {
     for (const crdt::Leaf* leaf : leaves) {
       const bool is_shown = leaf == conflict.field.shown;
       const std::string value = value_of(document_, id, *leaf);
-      const std::string phrase = value_phrase(id, value, settings_);
+      const std::string phrase = conflict_phrase(task ? &*task : nullptr, id, value, settings_);
       values.push_back(crdt::concat(phrase, " by ", party_of(*leaf), is_shown ? " (shown)" : ""));
-      // A button's label cannot show a mention or a link.
-      const std::string label = !phrase.contains('<') ? plain_text(excerpt(phrase, 40))
-                                                      : "value " + std::to_string(values.size());
-      item.offers.push_back(offer((is_shown ? "Keep " : "Use ") + label, id, value));
+      item.offers.push_back(offer((is_shown ? "Keep " : "Use ") + label_for(phrase), id, value));
       if (!is_shown) item.people.insert(leaf->origin.author);
       requests += to_string(leaf->origin.request);
     }

@@ -22,12 +22,13 @@ constexpr std::size_t kTicketUrlCharsMax = 300;  // A task's line must fit into 
 
 // `value_of` returns the value of one of the field's leaves.
 template <class ValueOf>
-std::string conflict_line(const FieldId& id, std::string_view label, const Field& field,
+std::string conflict_line(const FieldId& id, const Task* task, const Field& field,
                           const Settings& settings, ValueOf value_of) {
   const auto by = [&](const crdt::Leaf& leaf) {
-    return value_phrase(id, value_of(leaf), settings) + " by " + mention(leaf.origin.author);
+    return conflict_phrase(task, id, value_of(leaf), settings) + " by " +
+           mention(leaf.origin.author);
   };
-  std::string line = "⚠️ " + field_phrase(id, label) + " has " +
+  std::string line = "⚠️ " + field_phrase(id, task == nullptr ? "" : task->label()) + " has " +
                      count_of(field.rivals.size() + 1, "value") + ": " + by(*field.shown) +
                      " (shown)";
   for (std::size_t i = 0; i < std::min(field.rivals.size(), kRivalsShownMax); ++i) {
@@ -97,12 +98,25 @@ std::string task_line(const Task& task, const Settings& settings, std::size_t te
   return std::move(out) + " · " + assignees_phrase(task) + ticket_suffix(task);
 }
 
+std::string conflict_phrase(const Task* task, const FieldId& id, std::string_view value,
+                            const Settings& settings) {
+  std::vector<std::string> others;
+  if (task != nullptr && id.kind == FieldKind::kAssignee)
+    others = task->replacements_of(id.subject);
+  if (others.empty()) return value_phrase(id, value, settings);
+  if (value == kOn) return mention(id.subject);
+  const std::size_t count = others.size();
+  others.resize(std::min(count, kRivalsShownMax));
+  for (std::string& user : others) user = mention(user);
+  return listed_some(std::move(others), count);
+}
+
 std::vector<std::string> conflict_lines(const Task& task, const Settings& settings) {
   std::vector<std::string> lines;
   const auto add = [&](FieldKind kind, std::string_view user, const Field& field) {
     if (!field.in_conflict() || lines.size() == kConflictsShownMax) return;
     const FieldId id{kind, std::string(task.id), std::string(user)};
-    lines.push_back(conflict_line(id, task.label(), field, settings, [&](const crdt::Leaf& leaf) {
+    lines.push_back(conflict_line(id, &task, field, settings, [&](const crdt::Leaf& leaf) {
       return kind == FieldKind::kText ? markup_of(leaf, task.markups) : leaf.value;
     }));
   };
@@ -116,7 +130,7 @@ std::vector<std::string> conflict_lines(const crdt::Document& document, const Se
   std::vector<std::string> lines;
   for (const Conflict& conflict : find_conflicts(document, "i/")) {
     if (lines.size() == kConflictsShownMax) break;
-    lines.push_back(conflict_line(conflict.id, "", conflict.field, settings,
+    lines.push_back(conflict_line(conflict.id, nullptr, conflict.field, settings,
                                   [](const crdt::Leaf& leaf) { return leaf.value; }));
   }
   return lines;

@@ -35,6 +35,9 @@ inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a li
 // "<@U1>, <@U2>" or "unassigned".
 [[nodiscard]] std::string assignees_phrase(const Task& task);
 
+// As value_phrase(), for one of a conflict's values. `task` is null for a field of the incident.
+[[nodiscard]] std::string conflict_phrase(const Task* task, const FieldId& id,
+                                          std::string_view value, const Settings& settings);
 // Returns one line for each of the task's fields that is in conflict, up to a limit.
 [[nodiscard]] std::vector<std::string> conflict_lines(const Task& task, const Settings& settings);
 // The same for the incident's own fields.

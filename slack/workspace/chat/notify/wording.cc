@@ -78,12 +78,15 @@ class SlackWording {
                         " at the same time as you. Both versions are kept. Please combine them.")}};
     }
     const auto task = find_task(view_.document, field.task);
-    const std::string kept = value_phrase(field, replaced.kept, view_.settings);
+    const auto phrase_of = [&](std::string_view value) {
+      return conflict_phrase(task ? &*task : nullptr, field, value, view_.settings);
+    };
+    const std::string kept = phrase_of(replaced.kept);
     const bool shows_text = task && field.kind != FieldKind::kText;
     NoticeWords words{{"⚠️ " + field_phrase(field, task ? task->label() : "") +
                        (shows_text ? ' ' + in_quotes(task->markup(), 60) : "") + place() +
-                       ": you set " + value_phrase(field, replaced.lost, view_.settings) + "; " +
-                       mention(replaced.winner) + " set " + kept +
+                       ": you set " + phrase_of(replaced.lost) + "; " + mention(replaced.winner) +
+                       " set " + kept +
                        (replaced.is_concurrent ? kValueInConflictPhrase : kValueReplacedPhrase) +
                        "Kept: " + kept + '.'}};
     words.offers = {{"Use mine", press_on(field, replaced.lost)},
