@@ -17,13 +17,20 @@ constexpr std::chrono::milliseconds kFirstRepairAfter{200};
 // the repaired state.
 constexpr std::chrono::milliseconds kLastRepairAfter{2500};
 
+// The override that such a change has missed is in another document, so nothing has crossed here.
+bool may_pick_on_call(FeatureContext& context, const work::Change& change) {
+  return change.touch.includes(kTask) && change.touch.includes(on_call_pick_path("")) &&
+         context.cluster().peers > 1;
+}
+
 }  // namespace
 
 work::Prefixes MergeRepairs::follows() const { return {documents::kIncident.prefix}; }
 
 bool MergeRepairs::changed(const work::Change& change) {
   const auto id = ChannelId::from_key(change.key);
-  if (!id || !may_follow_partition(context_, *id, change)) return true;
+  if (!id || !(may_follow_partition(context_, *id, change) || may_pick_on_call(context_, change)))
+    return true;
   first_.wait_until(*id, context_.now().steady + kFirstRepairAfter);
   all_.set_row(*id, change.row);
   all_.wait_until(*id, context_.now().steady + kLastRepairAfter);

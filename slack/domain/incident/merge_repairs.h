@@ -1,5 +1,5 @@
 // Repairs an incident after concurrent changes have met. It applies the commands that missed a
-// change, and runs the playbooks and passes on the tasks that the merged state calls for.
+// change, and derives the effects of playbooks again from the merged state.
 #pragma once
 
 #include <cstdint>

@@ -57,6 +57,26 @@ std::string name_or_id_of_person(FeatureContext& context, const std::string& use
   return name.empty() ? user : name;
 }
 
+std::set<std::string> without_leavers(oncall::OnCallSetup& setup, std::set<std::string> people) {
+  std::erase_if(people, [&](const std::string& user) {
+    return !PersonId(user).is_person() || setup.is_deactivated(user);
+  });
+  return people;
+}
+
+std::set<std::string> past_on_call(FeatureContext& context, const std::string& target,
+                                   crdt::WallTime time, const std::set<std::string>& picked) {
+  oncall::OnCallSetup setup(context);
+  for (const oncall::PolicyStep& step : setup.policy_for(target).value_or(oncall::Policy()).steps) {
+    const std::set<std::string> candidates = setup.candidates_of(step, time);
+    if (candidates.empty()) continue;
+    if (step.takes_turns && !picked.empty() && std::ranges::includes(candidates, picked))
+      return picked;
+    return without_leavers(setup, setup.people_to_notify(step, time));
+  }
+  return {};
+}
+
 std::set<std::string> people_in(FeatureContext& context, const Party& party) {
   oncall::OnCallSetup setup(context);
   std::set<std::string> people;
@@ -65,10 +85,7 @@ std::set<std::string> people_in(FeatureContext& context, const Party& party) {
   if (party.kind == Party::Kind::kOnCall) people = setup.first_to_notify(party.name);
   if (party.kind == Party::Kind::kTeam)
     people = oncall::Teams(setup).find(party.name).value_or(oncall::Team()).members;
-  std::erase_if(people, [&](const std::string& user) {
-    return !PersonId(user).is_person() || setup.is_deactivated(user);
-  });
-  return people;
+  return without_leavers(setup, std::move(people));
 }
 
 bool has_fallback_now(FeatureContext& context, const std::string& target) {
@@ -125,6 +142,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .fields = [&context] { return fields_of(context); },
       .privacy = [&context, id] { return privacy_of(context, id); }};
   situation.complete_person = std::bind_front(complete_person, std::ref(context));
+  situation.on_call_at = std::bind_front(past_on_call, std::ref(context));
   situation.has_anyone_from = [&context](const auto&... which) {
     return oncall::OnCallSetup(context).has_anyone_from(which...);
   };

@@ -99,6 +99,11 @@ struct Situation {
   std::function<std::set<std::string>(const Party&)> people_of = [](const Party&) {
     return std::set<std::string>();
   };
+  // Whom people_of() would have returned for this on-call at that time. Where people take turns,
+  // it returns `picked` if it can have been their turn.
+  std::function<std::set<std::string>(const std::string& target, crdt::WallTime time,
+                                      const std::set<std::string>& picked)>
+      on_call_at = [](const auto&, auto, const auto& picked) { return picked; };
   std::function<std::vector<LabelField>()> fields = [] { return std::vector<LabelField>(); };
   std::function<Privacy()> privacy = [] { return Privacy::kUnknown; };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.

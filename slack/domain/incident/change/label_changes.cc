@@ -1,6 +1,7 @@
 #include "slack/domain/incident/change/label_changes.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "crdt/base/hash64.h"
 #include "slack/base/markup/markup.h"
@@ -21,6 +22,58 @@ LabelValues own_labels_of(const Draft& draft) {
     if (id && id->kind == FieldKind::kLabel) labels[id->subject] = unescape(event.after);
   }
   return labels;
+}
+
+// The traits that are the incident's own fields.
+struct OwnTraits {
+  std::string service;
+  std::string severity;
+  std::string phase;
+  LabelValues labels;
+
+  // Returns false if the event is about none of them.
+  bool set(const Event& event, const std::string& value) {
+    const FieldId id = event.field().value_or(FieldId());
+    if (id.kind == FieldKind::kService) {
+      service = value;
+    } else if (id.kind == FieldKind::kSeverity) {
+      severity = value;
+    } else if (id.kind == FieldKind::kPhase) {
+      phase = value;
+    } else if (id.kind == FieldKind::kLabel) {
+      labels[id.subject] = unescape(value);
+    } else {
+      return false;
+    }
+    return true;
+  }
+};
+
+OwnTraits own_traits_of(const Draft& draft) {
+  return {draft.value({FieldKind::kService}), draft.value({FieldKind::kSeverity}),
+          draft.value({FieldKind::kPhase}), own_labels_of(draft)};
+}
+
+IncidentTraits completed_traits(Draft& draft, OwnTraits own) {
+  const std::string name = draft.situation().id.name();
+  IncidentTraits traits{
+      .service = std::move(own.service),
+      .severity = std::move(own.severity),
+      .phase = std::move(own.phase),
+      .short_id = crdt::to_hex(crdt::big_endian(crdt::hash64(name))).substr(0, 12)};
+  traits.other_service_names = draft.situation().find_service(traits.service).all_names;
+  LabelValues& labels = own.labels;
+  labels.merge(read_inheritance(draft.edit()).labels);
+  for (const auto& [label, values] : labels) {
+    for (const std::string_view value : grammar::split(values, '\n')) {
+      if (value.empty()) continue;
+      insert_label(traits.labels, label, std::string(value));
+      // One alert can have several values, which the incident has joined.
+      for (const std::string_view part : grammar::split(value, ','))
+        insert_label(traits.labels, label, std::string(trim(part)));
+    }
+  }
+  return traits;
 }
 
 }  // namespace
@@ -53,26 +106,24 @@ void set_labels(Draft& draft, const LabelValues& labels) {
     draft.refuse({"An incident can have 32 labels besides those of its alerts. Remove one first."});
 }
 
-IncidentTraits traits_of(Draft& draft) {
-  const std::string name = draft.situation().id.name();
-  IncidentTraits traits{
-      .service = draft.value({FieldKind::kService}),
-      .severity = draft.value({FieldKind::kSeverity}),
-      .phase = draft.value({FieldKind::kPhase}),
-      .short_id = crdt::to_hex(crdt::big_endian(crdt::hash64(name))).substr(0, 12)};
-  traits.other_service_names = draft.situation().find_service(traits.service).all_names;
-  LabelValues labels = own_labels_of(draft);
-  labels.merge(read_inheritance(draft.edit()).labels);
-  for (const auto& [label, values] : labels) {
-    for (const std::string_view value : grammar::split(values, '\n')) {
-      if (value.empty()) continue;
-      insert_label(traits.labels, label, std::string(value));
-      // One alert can have several values, which the incident has joined.
-      for (const std::string_view part : grammar::split(value, ','))
-        insert_label(traits.labels, label, std::string(trim(part)));
-    }
+IncidentTraits traits_of(Draft& draft) { return completed_traits(draft, own_traits_of(draft)); }
+
+std::vector<IncidentTraits> past_traits(Draft& draft, const History& history,
+                                        crdt::WallTime since) {
+  OwnTraits own = own_traits_of(draft);
+  const std::set<crdt::RequestId> undone = undone_requests(history);
+  for (const Activity& activity : history | std::views::reverse) {
+    for (const Event& event : activity.events | std::views::reverse) own.set(event, event.before);
   }
-  return traits;
+  std::erase_if(own.labels, [](const auto& label) { return label.second.empty(); });
+  std::vector<IncidentTraits> all;
+  for (const Activity& activity : history) {
+    if (undone.contains(activity.request) || undone.contains(activity.undoes)) continue;
+    bool changes = false;
+    for (const Event& event : activity.events) changes |= own.set(event, event.after);
+    if (changes && activity.time >= since) all.push_back(completed_traits(draft, own));
+  }
+  return all;
 }
 
 }  // namespace slack::incident

@@ -15,4 +15,9 @@ void set_labels(Draft& draft, const LabelValues& labels);
 // Returns them with the draft's changes.
 [[nodiscard]] IncidentTraits traits_of(Draft& draft);
 
+// Returns the traits that an incident had after each of its activities since `since`, if those are
+// put into one order. Mistakes that were undone are left out.
+[[nodiscard]] std::vector<IncidentTraits> past_traits(Draft& draft, const History& history,
+                                                      crdt::WallTime since);
+
 }  // namespace slack::incident

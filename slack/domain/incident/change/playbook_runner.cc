@@ -18,10 +18,6 @@ namespace {
 
 constexpr std::size_t kInvitedByPlaybookMax = 100;  // They must fit into one leaf.
 
-FieldId playbook_flag(const Playbook& playbook) {
-  return {FieldKind::kPlaybook, {}, playbook.name};
-}
-
 bool is_for_service(const Party& party) {
   return party.kind == Party::Kind::kOnCall && party.name.empty();
 }
@@ -90,10 +86,6 @@ class PlaybookRunner {
       draft_.tell(crdt::concat("The ", playbook_.name, " playbook ", problem, "."));
   }
 
-  [[nodiscard]] std::string id_of(const PresetTask& preset) const {
-    return task_id(crdt::request_id_of({"playbook", playbook_.name, preset.text}));
-  }
-
   bool leaves_out(const std::string& user) {
     if (!draft_.situation().has_left(user)) return false;
     tell("left out " + PersonId(user).mention() + ", who is deactivated");
@@ -123,9 +115,20 @@ class PlaybookRunner {
     }
   }
 
+  void assign_on_call(const std::string& id, const PresetTask& preset) {
+    const Party& party = preset.on_call.value();
+    const std::set<std::string> people = people_of(party);
+    assign(id, people);
+    const OnCallPick pick{is_for_service(party) ? policy_ : party.name, is_for_service(party),
+                          draft_.situation().now.cluster_time, join_names(people),
+                          join_names({preset.assignees.begin(), preset.assignees.end()})};
+    if (!pick.target.empty() && draft_.situation().store && people.size() <= kUsersMax)
+      draft_.edit().write(on_call_pick_path(id), pack(pick));
+  }
+
   void follow_service() {
     for (const PresetTask& preset : playbook_.tasks) {
-      const Task* task = draft_.task(id_of(preset));
+      const Task* task = draft_.task(preset_task_id(playbook_, preset));
       if (preset.on_call && is_for_service(*preset.on_call) && task != nullptr &&
           task->open(draft_.settings().statuses))
         give_to_on_call(*task, preset);
@@ -169,6 +172,8 @@ class PlaybookRunner {
       return on_call.contains(user) || std::ranges::contains(preset.assignees, user);
     });
     if (on_call.empty() || is_in_hand(task, holders)) {
+      if (!draft_.document().at(on_call_pick_path(id)).empty())
+        draft_.edit().remove(on_call_pick_path(id));
       if (holders.empty()) return;
       const auto name = [](const std::string& user) { return PersonId(user).mention(); };
       return tell("leaves #" + task.label() + " with " + comma_list(holders, name) +
@@ -176,15 +181,15 @@ class PlaybookRunner {
     }
     for (const std::string& user : holders)
       draft_.set({FieldKind::kAssignee, id, user}, std::string(kOff));
-    assign(id, on_call);
+    assign_on_call(id, preset);
   }
 
   void add_task(const PresetTask& preset) {
-    const std::string id = id_of(preset);
+    const std::string id = preset_task_id(playbook_, preset);
     if (const Task* existing = draft_.task(id)) {
       if (!existing->removed) return;
       draft_.set({FieldKind::kRemoved, id}, std::string(kOff));
-      if (preset.on_call && existing->assignees().empty()) assign(id, people_of(*preset.on_call));
+      if (preset.on_call && existing->assignees().empty()) assign_on_call(id, preset);
       return;
     }
     const std::string text = preset.pattern.empty()
@@ -192,7 +197,7 @@ class PlaybookRunner {
                                  : fill_text(preset.pattern, traits_, draft_.settings());
     if (!draft_.add_task(id, text, playbook_.name)) return;
     assign(id, preset.assignees);
-    if (preset.on_call) assign(id, people_of(*preset.on_call));
+    if (preset.on_call) assign_on_call(id, preset);
     if (!preset.role.empty()) draft_.set_role_task(id, {preset.role});
   }
 
@@ -236,6 +241,14 @@ class PlaybookRunner {
 };
 
 }  // namespace
+
+FieldId playbook_flag(const Playbook& playbook) {
+  return {FieldKind::kPlaybook, {}, playbook.name};
+}
+
+std::string preset_task_id(const Playbook& playbook, const PresetTask& preset) {
+  return task_id(crdt::request_id_of({"playbook", playbook.name, preset.text}));
+}
 
 bool changes_service(const Draft& draft) {
   return std::ranges::contains(draft.activity().events, EventType::kServiceChanged, &Event::type);

@@ -10,6 +10,9 @@
 
 namespace slack::incident {
 
+[[nodiscard]] FieldId playbook_flag(const Playbook& playbook);
+[[nodiscard]] std::string preset_task_id(const Playbook& playbook, const PresetTask& preset);
+
 // Whether it has run, and has not been withdrawn.
 [[nodiscard]] bool has_playbook_run(Draft& draft, const Playbook& playbook);
 // `reason` is as for run_playbook().

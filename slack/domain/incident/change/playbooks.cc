@@ -10,6 +10,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/label_changes.h"
 #include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/change/playbook_review.h"
 #include "slack/domain/incident/change/playbook_runner.h"
 #include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/playbook_runs.h"
@@ -34,7 +35,7 @@ std::string_view deciding_value(const Playbook& playbook, const Labels& labels,
 
 // "its service is checkout and its severity is SEV1".
 std::string reason_for(const Playbook& playbook, const IncidentTraits& traits,
-                       const Settings& settings) {
+                       const Settings& settings, bool is_past = false) {
   std::string reason;
   for (const std::string& name : playbook.conditions()) {
     std::string value(deciding_value(playbook, traits.labels, name));
@@ -42,8 +43,8 @@ std::string reason_for(const Playbook& playbook, const IncidentTraits& traits,
     if (name == "severity") value = settings.severity_label(traits.severity);
     if (name == "phase") value = traits.phase;
     reason += reason.empty() ? "" : " and ";
-    reason +=
-        escape(value.empty() ? "it has no " + name : crdt::concat("its ", name, " is ", value));
+    reason += escape(value.empty() ? (is_past ? "it had no " : "it has no ") + name
+                                   : crdt::concat("its ", name, is_past ? " was " : " is ", value));
   }
   return reason.empty() ? "it is for every incident" : shorten(reason, 300, 600);
 }
@@ -55,6 +56,17 @@ std::string hash_of(const IncidentTraits& traits) {
 
 bool was_matched(const crdt::Document& document, const std::string& hash) {
   return std::ranges::contains(document.at(kMatchedPath), hash, &crdt::Leaf::value);
+}
+
+bool is_past_playbooks(const Draft& draft) {
+  return draft.value({FieldKind::kPhase}) == kResolved &&
+         (Mark::from_value(draft.value({FieldKind::kMark})).closes() ||
+          draft.field({FieldKind::kPhase}).time() + kWrapUpWithin < draft.activity().time);
+}
+
+bool is_selected(const Playbook& playbook, const IncidentTraits& traits, const Settings& settings) {
+  return (traits.phase != kResolved || playbook.conditions().contains("phase")) &&
+         playbook.selects(traits, settings);
 }
 
 void run_selected_playbooks(Draft& draft) {
@@ -70,25 +82,38 @@ void run_selected_playbooks(Draft& draft) {
   if (was_matched(draft.document(), hash)) return;
   draft.edit().write(kMatchedPath, hash);
   // What an undo has withdrawn stays off until the next change.
-  if (draft.undoing()) return;
-
-  const bool is_resolved = traits.phase == kResolved;
-  if (is_resolved &&
-      (Mark::from_value(draft.value({FieldKind::kMark})).closes() ||
-       draft.field({FieldKind::kPhase}).time() + kWrapUpWithin < draft.activity().time)) {
-    return;
-  }
+  if (draft.undoing() || is_past_playbooks(draft)) return;
   for (const Playbook& playbook : playbooks) {
     if (draft.refusal() || has_playbook_run(draft, playbook) ||
-        (is_resolved && !playbook.conditions().contains("phase")) ||
-        !playbook.selects(traits, draft.settings())) {
+        !is_selected(playbook, traits, draft.settings())) {
       continue;
     }
     start_playbook(draft, playbook, reason_for(playbook, traits, draft.settings()));
   }
 }
 
-// A task that someone else has taken in place of the holder stays with them.
+// If both sides have changed the traits, their changes together may have matched only for a while.
+void run_missed_playbooks(Draft& draft) {
+  const crdt::Document::Siblings matched = draft.document().at(kMatchedPath);
+  const auto differs = [&](const crdt::Leaf& leaf) { return leaf.value != matched.front().value; };
+  if (std::ranges::none_of(matched, differs) || draft.value({FieldKind::kDeclared}) != kOn ||
+      is_past_playbooks(draft))
+    return;
+  std::optional<crdt::Result<History>> history;
+  for (const Playbook& playbook : draft.situation().playbooks()) {
+    if (!playbook.match || draft.field(playbook_flag(playbook)).shown != nullptr) continue;
+    if (!history) history = draft.situation().history({});
+    if (!*history || draft.refusal()) return;
+    const auto all =
+        past_traits(draft, **history, std::chrono::floor<std::chrono::seconds>(playbook.stored_at));
+    const auto found = std::ranges::find_if(all, [&](const IncidentTraits& traits) {
+      return is_selected(playbook, traits, draft.settings());
+    });
+    if (found != all.end())
+      start_playbook(draft, playbook, reason_for(playbook, *found, draft.settings(), true));
+  }
+}
+
 void pass_on_role_task(Draft& draft, const Task& task) {
   const auto slot = unpack<RoleTask>(task.role);
   const std::string holder =
@@ -103,10 +128,15 @@ void pass_on_role_task(Draft& draft, const Task& task) {
   }
   if (former == std::set{holder} || !task.open(draft.settings().statuses)) return;
   const bool is_new = draft.document().at(existence_path(id)).empty();
-  const bool follows =
-      is_new || task.assignees().empty() ||
-      std::ranges::any_of(former, [&](const std::string& user) { return task.assigned(user); });
-  draft.set_role_task(id, {slot.role, holder});
+  const auto assignees = std::ranges::to<std::set<std::string>>(task.assignees());
+  const bool follows = is_new || follows_role(assignees, former);
+  RoleTask passed{slot.role, holder};
+  if (!is_new && draft.situation().store) {
+    former.erase("");
+    passed.former = join_names(former);
+    passed.assignees = join_names(assignees);
+  }
+  draft.set_role_task(id, passed);
   former.insert(holder);
   for (const std::string& user : former) {
     const FieldId field{FieldKind::kAssignee, id, user};
@@ -114,6 +144,20 @@ void pass_on_role_task(Draft& draft, const Task& task) {
         user == holder && (task.assigned(user) || (follows && !draft.situation().has_left(user)));
     if (!user.empty() && (task.assigned(user) != gets_it || draft.field(field).in_conflict()))
       draft.set(field, std::string(gets_it ? kOn : kOff));
+  }
+}
+
+void complete_runs(Draft& draft) {
+  const bool has_runs =
+      draft.document().find_group(kPlaybookRunsPath) != nullptr ||
+      std::ranges::contains(draft.activity().events, EventType::kPlaybookApplied, &Event::type);
+  if ((!has_runs && !changes_service(draft)) || draft.refusal()) return;
+  for (const Playbook& playbook : draft.situation().playbooks()) {
+    if (draft.value({FieldKind::kPhase}) != kResolved || playbook.conditions().contains("phase"))
+      complete_playbook(draft, playbook);
+  }
+  for (const Task* task : draft.all_tasks()) {
+    if (!task->role.empty()) pass_on_role_task(draft, *task);
   }
 }
 
@@ -132,10 +176,10 @@ void run_playbook(Draft& draft, const RunPlaybook& run, const std::string& reaso
     return draft.refuse({"There is no playbook named “" + shorten(escape(run.name), 40, 200) + "”.",
                          {offer_command("Show the playbooks", "playbooks")}});
   }
-  // Tasks and a page need no declaration.
-  const bool needs_incident = !found->invite.empty() || !found->announce.empty() ||
-                              !found->links.empty() || !found->call.empty() ||
-                              found->update_every.count() > 0;
+  // Only tasks need no declaration.
+  const bool needs_incident = !found->page.empty() || !found->invite.empty() ||
+                              !found->announce.empty() || !found->links.empty() ||
+                              !found->call.empty() || found->update_every.count() > 0;
   if (needs_incident && !ensure_declared(draft)) return;
   start_playbook(draft, *found, reason);
 }
@@ -158,17 +202,7 @@ void follow_playbooks(Draft& draft) {
 
 void follow_playbooks_now(Draft& draft) {
   run_selected_playbooks(draft);
-  const bool has_runs =
-      draft.document().find_group(kPlaybookRunsPath) != nullptr ||
-      std::ranges::contains(draft.activity().events, EventType::kPlaybookApplied, &Event::type);
-  if ((!has_runs && !changes_service(draft)) || draft.refusal()) return;
-  for (const Playbook& playbook : draft.situation().playbooks()) {
-    if (draft.value({FieldKind::kPhase}) != kResolved || playbook.conditions().contains("phase"))
-      complete_playbook(draft, playbook);
-  }
-  for (const Task* task : draft.all_tasks()) {
-    if (!task->role.empty()) pass_on_role_task(draft, *task);
-  }
+  complete_runs(draft);
 }
 
 void catch_up_with_playbooks(FeatureContext& context, const ChannelId& id,
@@ -176,7 +210,7 @@ void catch_up_with_playbooks(FeatureContext& context, const ChannelId& id,
   const std::string key = id.incident_key();
   const auto is_concerned = context.inspect(key, [](const crdt::Document& document) {
     return document.at(kMergedPath).empty() && (!document.at(kMatchedPath).empty() ||
-                                                document.find_group(kPlaybookRunsPath) != nullptr);
+                                                document.find_group(kPlaybookFlagsPath) != nullptr);
   });
   if (!is_concerned || !*is_concerned || crdt::injected(crdt::Bug::kMergeSelectsNoPlaybook)) return;
   const auto version = context.version(key);
@@ -184,9 +218,18 @@ void catch_up_with_playbooks(FeatureContext& context, const ChannelId& id,
   const RequestOrigin origin{crdt::request_id_of({"playbooks", key, std::to_string(*version)}),
                              kPagerActor,
                              std::chrono::floor<std::chrono::seconds>(context.slack_time())};
+  Situation situation = situation_of(context, id, settings);
   // After a failure of the store, the next replica gets the change again.
-  std::ignore = commit_writes(context, situation_of(context, id, settings), origin,
-                              [](Draft& draft) { follow_playbooks_now(draft); });
+  std::ignore = commit_writes(context, situation, origin, [&](Draft& draft) {
+    situation.history = [&](crdt::WallTime since) {
+      return load_history(context, id, draft.document(), since);
+    };
+    keep_unseen_runs(draft);
+    run_selected_playbooks(draft);
+    run_missed_playbooks(draft);
+    complete_runs(draft);
+    review_derived_assignees(draft);
+  });
 }
 
 }  // namespace slack::incident

@@ -19,7 +19,8 @@ void run_playbooks_of(Draft& draft, std::string_view severity);
 void follow_playbooks(Draft& draft);
 // The same, even if the draft has no event that could matter.
 void follow_playbooks_now(Draft& draft);
-// The same for a state that no single change has made, as after a partition.
+// The same for the states that no single change has made, as after a partition. It also corrects
+// what playbooks have done for lack of another peer's changes.
 void catch_up_with_playbooks(FeatureContext& context, const ChannelId& id,
                              const Settings& settings);
 

@@ -29,6 +29,12 @@ void add_run(Routine& routine, const crdt::Leaf& leaf) {
 
 }  // namespace
 
+bool follows_role(const std::set<std::string>& assignees,
+                  const std::set<std::string>& former_holders) {
+  return assignees.empty() ||
+         std::ranges::find_first_of(assignees, former_holders) != assignees.end();
+}
+
 Routine read_routine(const crdt::Document& document) {
   Routine routine;
   crdt::for_each_below(document, kPlaybookRunsPath, [&](const auto&, auto leaves, auto name) {

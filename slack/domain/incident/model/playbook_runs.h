@@ -2,11 +2,14 @@
 //
 //   i/run/<playbook>   a PlaybookRun. It counts while the flag i/playbook/<playbook> is on.
 //   i/matched          a hash of the traits for which playbooks were last selected
+//   i/on_call/<task>   an OnCallPick
 //   t/<id>/role        a RoleTask
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -18,6 +21,7 @@
 
 namespace slack::incident {
 
+inline constexpr std::string_view kPlaybookFlagsPath = "i/playbook";
 inline constexpr std::string_view kPlaybookRunsPath = "i/run";
 inline constexpr std::string_view kMatchedPath = "i/matched";
 
@@ -53,9 +57,39 @@ struct Routine {
 struct RoleTask {
   std::string role;
   std::string holder{};  // As of the last change to the task's assignees for it.
+  // What that change was derived from, as results of join_names(): the role's former holders, and
+  // the task's assignees. Release 0.6.0 stored neither.
+  std::string former{};
+  std::optional<std::string> assignees{};
 
-  static auto fields(auto& self) { return std::tie(self.role, self.holder); }
+  static auto fields(auto& self) {
+    return std::tie(self.role, self.holder, self.former, self.assignees);
+  }
 };
+
+// Whether a task goes to a role's new holder. It stays with someone who has taken it in place of the
+// former one.
+[[nodiscard]] bool follows_role(const std::set<std::string>& assignees,
+                                const std::set<std::string>& former_holders);
+
+// Whom a playbook has given a task because they were on call, as far as its peer knew.
+struct OnCallPick {
+  std::string target;
+  bool is_for_service = false;  // The target is the policy of the incident's service.
+  crdt::WallTime at{};
+  std::string people{};  // See join_names().
+  std::string named{};   // Those who have the task in any case.
+  std::uint32_t corrections = 0;
+
+  static auto fields(auto& self) {
+    return std::tie(self.target, self.is_for_service, self.at, self.people, self.named,
+                    self.corrections);
+  }
+};
+
+[[nodiscard]] inline std::string on_call_pick_path(std::string_view task) {
+  return crdt::concat("i/on_call/", task);
+}
 
 [[nodiscard]] inline std::string role_task_path(std::string_view task) {
   return crdt::concat("t/", task, "/role");

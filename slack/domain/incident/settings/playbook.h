@@ -9,6 +9,7 @@
 #include <tuple>
 #include <vector>
 
+#include "crdt/base/instant.h"
 #include "slack/base/text/labels.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/settings/settings.h"
@@ -63,6 +64,7 @@ struct Playbook {
   std::vector<PresetLink> links{};      // Their addresses and `call` can have placeholders.
   std::string call{};
   std::chrono::seconds update_every{0};
+  crdt::WallTime stored_at{};  // Of its latest edit.
 
   [[nodiscard]] bool has_effect() const;
   // Whether `severities` names the severity.

@@ -124,6 +124,83 @@ TEST(Playbooks, ATaskHasOneOwnerAfterBothSidesHaveGivenItsRole) {
   EXPECT_THAT(owners_of(team.read(kRoutineHome)["tasks"][1]), ElementsAre("U3"));
 }
 
+constexpr const char* kOnCallRoutine = R"({"services": {"db": {"policy": "managers"}},
+    "playbooks": {"major": {"severities": ["1"], "tasks": [{"text": "Look", "on_call": true},
+                                                           {"text": "Tell", "role": "comms"}]}}})";
+
+TEST(Playbooks, AnOnCallTaskFollowsAServiceThatTheOtherSideHasSet) {
+  Shop team(kOnCallRoutine);
+  team.ir("declare Down\nservice shop");
+  team.split_off(2);
+  team.ir("sev 1");
+  team.wait(2s);
+  team.ir("service db", "U2", 2);
+  team.rejoin();
+  team.wait(10s);
+  EXPECT_THAT(owners_of(team.read(kRoutineHome)["tasks"][0]), ElementsAre("U3"));
+}
+
+TEST(Playbooks, ARolesTaskThatWasDroppedOnTheOtherSideGoesToTheHolder) {
+  Shop team(kOnCallRoutine);
+  team.ir("declare Down sev 1");
+  team.ir("take 2", "U2");
+  team.split_off(2);
+  team.ir("drop 2", "U2", 2);
+  team.wait(2s);
+  team.ir("role comms <@U3>");
+  team.rejoin();
+  team.wait(10s);
+  EXPECT_THAT(owners_of(team.read(kRoutineHome)["tasks"][1]), ElementsAre("U3"));
+}
+
+TEST(Playbooks, APickOfTheOnCallIsCorrectedAtMostFourTimes) {
+  Shop team(kOnCallRoutine);
+  team.ir("declare Down sev 1\nservice db");
+  std::vector<std::string> owners;
+  for (const std::string person : {"U1", "U2", "U1", "U2", "U1"}) {
+    json file = json::parse(R"({"policies": {"managers": {"steps": [{"wait": "1m"}]}}})");
+    file["policies"]["managers"]["steps"][0]["notify"].push_back({{"person", person}});
+    team.apply(file);
+    team.ir("role comms <@" + person + ">");
+    team.wait(5s);
+    owners.append_range(owners_of(team.read(kRoutineHome)["tasks"][0]));
+  }
+  EXPECT_THAT(owners, ElementsAre("U1", "U2", "U1", "U2", "U2"));
+}
+
+TEST(Playbooks, AnOnCallTaskStaysWhenTheTurnHasPassed) {
+  Shop team(R"({"policies": {"pair": {"steps": [{"take_turns": true, "wait": "5m",
+                                                "notify": [{"person": "U1"}, {"person": "U2"}]}]}},
+      "playbooks": {"major": {"severities": ["1"], "page": "pair",
+                              "tasks": [{"text": "Look", "on_call": "pair"}]}}})");
+  team.ir("declare Down sev 1", "U3");
+  const json first = team.read(kRoutineHome)["tasks"][0];
+  team.wait(30s);
+  EXPECT_THAT(owners_of(team.read(kRoutineHome)["tasks"][0]),
+              AllOf(SizeIs(1), testing::Eq(owners_of(first))));
+}
+
+TEST(Playbooks, ANewOneDoesNotRunForAStateBeforeIt) {
+  Shop team(R"({"playbooks": {"other": {"match": {"region": "eu"}, "tasks": ["Other"]}}})");
+  team.ir("declare Down sev 1");
+  team.ir("sev 2");
+  team.wait(5s);
+  team.apply(json::parse(R"({"playbooks": {"new": {"match": {"severity": 1}, "tasks": ["A"]}}})"));
+  team.split_off(2);
+  team.ir("label tier=gold");
+  team.ir("service shop", "U2", 2);
+  team.rejoin();
+  team.wait(10s);
+  EXPECT_THAT(team.read(kRoutineHome)["tasks"], IsEmpty());
+}
+
+TEST(Playbooks, OneThatPagesDeclaresTheIncidentSoThatItsPageRings) {
+  Shop team(R"({"playbooks": {"help": {"page": "managers"}}})");
+  team.ir("playbook help");
+  team.wait(10s);
+  EXPECT_THAT(team.news(), Contains("ntfy cy"));
+}
+
 TEST(Playbooks, BothSidesOfAPartitionRunItOnce) {
   Shop team(R"({"playbooks": {"major": {"match": {"severity": 1}, "page": "checkout",
       "invite": ["U3"], "announce": "CNEWS", "tasks": ["Look"]}}})");
