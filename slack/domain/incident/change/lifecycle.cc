@@ -128,6 +128,22 @@ void clear_closing_mark(Draft& draft) {
   draft.set(mark, "");
 }
 
+// A peer that lacked the resolution has taken the answer. Without that, the page would go on now.
+void tell_of_late_answers(Draft& draft, crdt::WallTime resolved_at) {
+  for (const Page& page : read_pages(draft.document())) {
+    const std::optional<Answer> answer = page.latest_answer();
+    if (!answer || answer->at < resolved_at + std::chrono::seconds(1) ||
+        !(answer->kind == Answer::Kind::kAcknowledge || answer->mutes()))
+      continue;
+    const std::string& target = policy_or_target_of(page);
+    const Command again = for_page(SteerPage{SteerPage::Kind::kUnacknowledge}, target);
+    draft.tell(crdt::concat("The page for ", draft.situation().entries.target(target),
+                            " stays silent, because ", PersonId(answer->by).mention(),
+                            " answered it after the resolution."),
+               {offer_command("Page again", to_text(again))});
+  }
+}
+
 // The name of a later incident is not that of its channel.
 void store_address(Draft& draft) {
   const Situation& situation = draft.situation();
@@ -142,7 +158,10 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   const bool confirms =
       id.kind == FieldKind::kPhase && value == kResolved && draft.value(id) == kResolved;
   const std::string corrected(confirms ? draft.field(draft.resolution()).value() : "");
+  const crdt::WallTime last_set = draft.field(id).time();
   if (draft.refusal() || !is_permitted(draft, id, value) || !draft.set(id, value)) return;
+  if (draft.activity().events.back().type == EventType::kReopened)
+    tell_of_late_answers(draft, last_set);
   if (confirms) return keep_resolution_time(draft, corrected);
   if (id.kind == FieldKind::kDeclared) store_address(draft);
   if (id.kind == FieldKind::kDeclared && value != kOn) return clear_withdrawn(draft);
