@@ -120,9 +120,9 @@ std::vector<StartingState> states_of_incidents() {
         "/ir unpublish;press Withdraw"}},
       {"one-sided alert",
        "",
-       {"/ir declare Stale prices sev 3", "/ir sev {2|3}", "/ir title: {Disk|Queue} is full",
-        "/ir lead", "/ir add {drain the queue|check the logs}", kResolveAnyway, "@ann /ir ack",
-        "@ann ack", "alert Down host=a"},
+       {"/ir declare Stale prices sev 3", "say @muster declare Stale prices sev 3", "/ir sev {2|3}",
+        "/ir title: {Disk|Queue} is full", "/ir lead", "/ir add {drain the queue|check the logs}",
+        kResolveAnyway, "@ann /ir ack", "@ann ack", "alert Down host=a"},
        "alert Down host=a\nchannel #inc-*\n"}};
 }
 

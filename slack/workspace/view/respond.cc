@@ -29,6 +29,11 @@ ReplyBuilder begin_reply(const crdt::Document& document, const Situation& situat
 }
 
 Message finish_reply(ReplyBuilder& out, const Situation& situation) {
+  if (situation.lacks_incident) {
+    out.last_line(
+        "⚠️ This channel's incident is on a Muster peer that I can't reach. Its board will catch "
+        "up once we reconnect.");
+  }
   if (situation.partitioned) {
     out.footer(std::string(phrase::kPartitioned) + ", so changes made there don't show here yet.");
   }
@@ -66,6 +71,18 @@ void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
   if (!std::ranges::contains(draft.activity().events, EventType::kResolved, &Event::type)) return;
   if (auto question = question_before_resolving(draft, text_of_commands(commands)))
     draft.refuse(*std::move(question));
+}
+
+// Where the incident is on other peers, only a page declares one.
+void ask_before_second_incident(Draft& draft, const std::vector<Command>& commands) {
+  if (!draft.situation().lacks_incident ||
+      !std::ranges::contains(draft.activity().events, EventType::kDeclared, &Event::type))
+    return;
+  draft.refuse(
+      {"Nobody has been paged yet. To page from here, I must declare a second incident, "
+       "which is merged into the first later.",
+       {{"Declare and page",
+         {.action = RunText{text_of_commands(commands)}, .is_confirmed = true}}}});
 }
 
 }  // namespace
@@ -122,6 +139,7 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
     if (commands.size() > 1) draft.drop_offers();
     if (!asks_first) return;
     ask_before_resolving(draft, commands);
+    ask_before_second_incident(draft, commands);
     if (std::ranges::any_of(commands, typed_time_in)) ask_about_distant_time(draft, commands);
   };
   return change_outcome(sender, situation, std::move(edit), verb, write, afterword);

@@ -222,7 +222,7 @@ TEST(CommandPairs, NoneOfASampleIsSilentlyDifferent) {
 TEST(CommandPairs, FindEachInjectedBugAndPrintAScenarioThatRepeatsIt) {
   const std::pair<const char*, const char*> cases[] = {
       {"unchanged-command-dropped", "tasks, unnoticed: /ir done 2 | /ir reopen 2"},
-      {"merge-keeps-later-value", "one-sided alert, noticed: /ir lead | /ir declare"},
+      {"merge-keeps-later-value", "one-sided alert, noticed: /ir lead | say @muster declare"},
       {"ended-work-untold", "all, noticed: /ir resolve | /ir sev 3"}};
   const tests::TemporaryFolder folder;
   const std::string file = folder.path() / "silent.txt";

@@ -114,7 +114,10 @@ struct Situation {
     return std::nullopt;
   };
   std::optional<ChannelId> channel{};  // Where a request from Slack was made.
-  bool superseded = false;    // For a request from Slack: the channel has a later incident.
+  bool superseded = false;  // For a request from Slack: the channel has a later incident.
+  // Muster has made the request's channel for an incident that only peers out of reach have.
+  // Changes are stored without a declaration, and are merged into that incident later.
+  bool lacks_incident = false;
   bool is_for_alert = false;  // An alert pages the policies of the severity and the playbooks.
   // For a change that alerts make: whether one of them meets the playbook's `match` by itself.
   std::function<bool(const Playbook&)> alerts_match = [](const Playbook&) { return true; };

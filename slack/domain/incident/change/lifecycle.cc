@@ -104,6 +104,10 @@ void refuse_second_declaration(Draft& draft, const Declare& declare) {
 }
 
 bool require_channel(Draft& draft, const Declare& declare) {
+  if (draft.situation().lacks_incident) {
+    draft.refuse({"This channel already has an incident.", offer_new_channel(declare)});
+    return false;
+  }
   if (!read_incident(draft.document(), draft.situation().id).direct) return true;
   draft.refuse(
       {"An incident needs a channel, and this is a direct message.", offer_new_channel(declare)});
@@ -185,13 +189,17 @@ void keep_resolution_time(Draft& draft, const std::string& time) {
 
 bool require_declared(Draft& draft) {
   if (is_declared(draft)) return true;
-  draft.refuse({"No incident has been declared in this channel.",
-                {offer_command("Declare one", "declare")}});
+  if (draft.situation().lacks_incident) {
+    draft.refuse({"I can't do that without this channel's incident. Please try again later."});
+  } else {
+    draft.refuse({"No incident has been declared in this channel.",
+                  {offer_command("Declare one", "declare")}});
+  }
   return false;
 }
 
 bool ensure_declared(Draft& draft) {
-  if (!is_declared(draft) && require_channel(draft, {})) {
+  if (!is_declared(draft) && !draft.situation().lacks_incident && require_channel(draft, {})) {
     change_field(draft, {FieldKind::kDeclared}, std::string(kOn));
   }
   return !draft.refusal();

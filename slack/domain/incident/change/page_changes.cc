@@ -69,6 +69,9 @@ void start_page_with_id(Draft& draft, const std::string& id, PageStart start,
                         const std::string& reason = {}) {
   const std::string path = page_path(id, "start");
   if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return;
+  // The pages of an incident that is not declared ring nobody.
+  if (draft.situation().lacks_incident && draft.value({FieldKind::kDeclared}) != kOn)
+    change_field(draft, {FieldKind::kDeclared}, std::string(kOn));
   start.text = shorten(start.text, kPageTextCharsMax, 2 * kPageTextCharsMax);
   if (start.request.empty()) {
     start.by = draft.actor();

@@ -183,7 +183,7 @@ void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_na
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));
   if (incident.resolved() && !draft.situation().superseded)
     offers.push_back(offer_command("Declare the next incident", "declare"));
-  if (!incident.declared && !incident.direct) {
+  if (!incident.declared && !incident.direct && !draft.situation().lacks_incident) {
     offers.push_back(offer_command("Declare an incident", "declare"));
   }
   if (const std::uint32_t number = draft.situation().id.number(); number > 1) {

@@ -210,6 +210,15 @@ bool needs_time_zone(const Command& command) {
   return (time != nullptr && time->needs_zone()) || std::holds_alternative<SetDue>(command);
 }
 
+// Where a declaration will be refused, nobody should have to fill in its form first.
+std::vector<Command> read_commands(const Session& session, std::string_view text,
+                                   const Vocabulary& vocabulary) {
+  std::vector<Command> commands = parse(text, vocabulary);
+  if (session.situation().lacks_incident)
+    std::ranges::replace(commands, Command(OpenForm{FormKind::kDeclare}), Command(Declare{}));
+  return commands;
+}
+
 Outcome read_and_run(Session& session, std::string_view text, Source source, bool quiet) {
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
@@ -225,7 +234,8 @@ Outcome read_and_run(Session& session, std::string_view text, Source source, boo
     return reply_with("To go further back, type " + typed(sender.command, kPreviousWord) +
                       " and press *Previous incident*.");
   }
-  const std::vector<Command> commands = parse(earlier ? *earlier : text, vocabulary);
+  const std::vector<Command> commands =
+      read_commands(session, earlier ? *earlier : text, vocabulary);
   const Command& first = commands.front();
   if (source == Source::kProgram && !is_change(first)) {
     if (const auto* ask = std::get_if<Ask>(&first)) return reply_with(with_choices(*ask));

@@ -19,6 +19,7 @@ std::optional<Question> store_new_incident(Session& session, const Declare& decl
   const SlashCommand& sender = session.sender();
   Situation situation = session.situation();
   situation.id = ChannelId::placeholder(sender.installation(), sender.id);
+  situation.lacks_incident = false;
   return commit_draft(
       session.context(), situation, {sender.id, sender.user_id, sender.signed_at},
       [&](Draft& draft) {

@@ -16,23 +16,18 @@
 namespace slack::chat {
 namespace {
 
-bool may_lack_pages(const FeatureContext& context) {
-  return context.cluster().partitioned() || context.isolation().is_returning;
-}
-
-// Whether the channel may have a page that has not reached this peer. While a peer is dead, the
-// others must still take answers in a team's own channel.
-bool may_lack_page_of_channel(Session& session, bool is_declared) {
+// Whether the channel may have a page that has not reached this peer. While peers are dead, even a
+// sole survivor must still take answers in a team's own channel.
+bool may_lack_page_of_channel(Session& session, const Incident& incident) {
   if (session.sender().channel_id.starts_with('D')) return false;
   const Settings& settings = session.situation().settings;
   const std::string& name = session.sender().channel_name;
+  const bool is_made_by_muster = is_new_channel_name(settings, name);
   // Another peer has created it. This shows a partition before the failure detector does.
-  if (!is_declared && session.context().cluster().peers > 1 && is_new_channel_name(settings, name))
-    return true;
-  if (!may_lack_pages(session.context())) return false;
-  const Isolation isolation = session.context().isolation();
+  if (!incident.declared && session.context().cluster().peers > 1 && is_made_by_muster) return true;
+  if (!session.may_lack_changes()) return false;
   const bool is_unnamed = name.empty() || name == "privategroup";
-  return isolation.is_cut_off || isolation.is_returning || is_declared || is_unnamed ||
+  return incident.open() || is_made_by_muster || is_unnamed ||
          (!settings.channel_prefix.empty() && name.starts_with(settings.channel_prefix));
 }
 
@@ -40,6 +35,11 @@ bool is_service_of_channel(Session& session, const Home& home) {
   if (!home.is_service()) return false;
   const auto service = oncall::OnCallSetup(session.context()).service(home.service());
   return service && service->channel == session.sender().channel_id;
+}
+
+Offer offer_for_pages_elsewhere(const Command& command) {
+  if (std::holds_alternative<Acknowledge>(command)) return offer_to_acknowledge_all();
+  return {"Apply it to those", {.action = RunText{to_text(command)}, .is_confirmed = true}};
 }
 
 Outcome point_to_page_link(Session& session, const Command& command, bool has_other_pages) {
@@ -51,8 +51,8 @@ Outcome point_to_page_link(Session& session, const Command& command, bool has_ot
                         ", and knows of no page here that this applies to."));
   out.line("Use the link in your page.");
   if (has_other_pages) {
-    out.line("You have pages elsewhere. To answer those, type the command in a direct message.");
-    if (std::holds_alternative<Acknowledge>(command)) out.offer({offer_to_acknowledge_all()});
+    out.line("You have pages elsewhere.");
+    out.offer({offer_for_pages_elsewhere(command)});
   }
   out.footer(crdt::concat(phrase::kNothingChanged, "."));
   return {.reply = to_message(out.finish()), .verb = verb_of(command)};
@@ -137,8 +137,11 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   if (steer != nullptr && steer->is_for_own) return std::nullopt;
   const crdt::WallTime seen_until = session.situation().seen_until;
   const auto* acknowledge = std::get_if<Acknowledge>(&command);
-  const bool is_declared = read_incident(session.document(), session.situation().id).declared;
+  const Incident incident = read_incident(session.document(), session.situation().id);
+  const bool is_declared = incident.declared;
   const bool is_for_all = acknowledge != nullptr && acknowledge->everywhere;
+  const bool would_guess = !is_for_all && !session.situation().is_confirmed &&
+                           may_lack_page_of_channel(session, incident);
   const SlashCommand& sender = session.sender();
   const alerts::AlertRequest request{session.context(), session.situation().settings,
                                      sender.user_id, sender.id};
@@ -150,7 +153,6 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     return reply ? std::optional(outcome_of_answer(session, command, *reply)) : std::nullopt;
   }
   if (is_declared && !is_for_all && is_meant_for_incident(session, command)) return std::nullopt;
-  const bool would_guess = !is_for_all && may_lack_page_of_channel(session, is_declared);
   bool has_other_pages = false;
   bool has_later_page = false;
   const auto is_certain = [&](const Home& home, const Page& page) {
@@ -179,7 +181,7 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
       return std::nullopt;
     if (has_none_to_pass && !would_guess) return offer_page_instead(command, *new_page);
     note_idle_answer(request, homes, is_meant, command);
-    if (would_guess || may_lack_pages(session.context()))
+    if (would_guess || session.may_lack_changes())
       return point_to_page_link(session, command, has_other_pages);
   }
   return outcome_of_answer(session, command,

@@ -5,6 +5,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/domain/alert/after_answer.h"
 #include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/channel_request.h"
 #include "slack/domain/incident/links/original.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/model/audience.h"
@@ -63,6 +64,15 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
   situation_.history = [this](crdt::WallTime since) {
     return load_history(context(), situation_.id, document(), since);
   };
+  // A peer that knows a channel that Muster has made reaches its incident by a placeholder.
+  situation_.lacks_incident = is_new_channel_name(situation_.settings, sender_.channel_name) &&
+                              !situation_.id.is_placeholder() && situation_.id.number() == 1 &&
+                              may_lack_changes() &&
+                              !read_incident(document(), situation_.id).declared;
+}
+
+bool Session::may_lack_changes() {
+  return situation_.partitioned || context().isolation().is_returning;
 }
 
 const crdt::Document& Session::document() { return *context().document(key_).value(); }

@@ -52,6 +52,9 @@ class Session {
   // The sender has answered a question with "do it anyway".
   void confirm() { situation_.is_confirmed = true; }
 
+  // Whether a peer is out of reach, or its changes are still arriving.
+  [[nodiscard]] bool may_lack_changes();
+
   // Asks Slack about the sender. Return defer_reply() while the result is empty.
   [[nodiscard]] std::optional<users::LookupResult> look_up_sender();
 

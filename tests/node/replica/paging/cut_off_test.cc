@@ -51,12 +51,10 @@ TEST(CutOffAnswers, AnUnknownChannelAnswersNoOtherPage) {
   team.trigger("Old");
   team.split_off(2);
   const std::string channel = team.open_incident("New", 0);
-  for (const std::string& where : {channel, std::string("C1")}) {
-    for (const char* verb : {"ack", "snooze 30m", "escalate", "cancel page"}) {
-      EXPECT_THAT(team.ir(verb, "U1", 2, where),
-                  AllOf(HasSubstr("is cut off"), HasSubstr("link in your page")))
-          << verb;
-    }
+  for (const char* verb : {"ack", "snooze 30m", "escalate", "cancel page"}) {
+    EXPECT_THAT(team.ir(verb, "U1", 2, channel),
+                AllOf(HasSubstr("is cut off"), HasSubstr("link in your page")))
+        << verb;
   }
   EXPECT_EQ(team.listed("Old", 2)["attention"], "escalating");
   EXPECT_THAT(team.ir("ack", "U2", 2, channel), HasSubstr("is cut off"));
@@ -103,6 +101,16 @@ TEST(CutOffAnswers, SurvivorsStillTakeAnswers) {
              {{"services", {{"shop", {{"policy", "checkout"}, {"channel", "C1"}}}}}}, {.peer = 2});
   team.trigger("Third", "error", 2);
   EXPECT_THAT(team.ir("ack", "U1", 2), HasSubstr("This covers Third"));
+}
+
+TEST(CutOffAnswers, ASoleSurvivorTakesEachAnswerInATeamsChannel) {
+  for (const char* verb : {"ack", "snooze 30m", "escalate", "reassign <@U3>", "cancel page"}) {
+    CutOffShop team;
+    team.kill_others();
+    team.wait(1min);
+    team.trigger("Own", "error", 2);
+    EXPECT_THAT(team.ir(verb, "U1", 2), HasSubstr("This covers Own")) << verb;
+  }
 }
 
 TEST(CutOffPages, SaySoEvenInATextOrACallWithALongTitle) {
