@@ -67,8 +67,8 @@ struct RoleTask {
   }
 };
 
-// Whether a task goes to a role's new holder. It stays with someone who has taken it in place of the
-// former one.
+// Whether a task goes to a role's new holder. It stays with someone who has taken it in place of
+// the former one.
 [[nodiscard]] bool follows_role(const std::set<std::string>& assignees,
                                 const std::set<std::string>& former_holders);
 

@@ -6,7 +6,6 @@
 #include <ranges>
 #include <utility>
 
-#include "slack/domain/incident/model/field.h"
 #include "slack/domain/incident/settings/tracker.h"
 #include "slack/runtime/derived/derived.h"
 #include "slack/runtime/feature/documents.h"
@@ -30,8 +29,10 @@ struct StoredPlaybooks : Follower {
     auto playbook = parse_stored(config_value(document), read_playbook);
     if (playbook && playbook->has_effect() && is_setting_name(name)) {
       playbook->name = name;
-      for (const crdt::Leaf& leaf : document.leaves())
-        playbook->stored_at = std::max(playbook->stored_at, time_of(leaf.timestamp));
+      for (const crdt::Leaf& leaf : document.leaves()) {
+        const crdt::WallTime written{std::chrono::microseconds(leaf.timestamp.micros)};
+        playbook->stored_at = std::max(playbook->stored_at, written);
+      }
       used.insert(std::ranges::lower_bound(used, name, {}, &Playbook::name), *std::move(playbook));
     }
     beyond_limit.assign_range(used | std::views::drop(kPlaybooksMax) | std::views::as_rvalue);
