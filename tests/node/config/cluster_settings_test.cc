@@ -108,7 +108,7 @@ TEST_F(ClusterSettings, EveryKeyBelongsToTheMachineOrIsSharedAndReloads) {
     EXPECT_THAT(key.path,
                 testing::MatchesRegex(
                     "name|letter|data_dir|identity_file|reply_hold_ms|drain_ms|"
-                    "(peers|network|limits|log|metrics|spool|store)\\..*|.*\\.(listen|proxy)|"
+                    "(peers|site|network|limits|log|metrics|spool|store)\\..*|.*\\.(listen|proxy)|"
                     "slack.api_url|s3.(ca_file|instance_profile|metadata_endpoint)|"
                     "personas.allow_private_addresses"));
   }

@@ -14,6 +14,7 @@ namespace {
 using sites::Address;
 using sites::AddressState;
 
+constexpr const char* kFailingAddressCode = "failing-address";
 constexpr std::chrono::minutes kAddressLostAfter{4};  // Enough for a reboot.
 constexpr const char* kRepairAddress =
     "Check the proxy there, its certificate and the name's DNS record";

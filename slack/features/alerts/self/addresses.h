@@ -10,7 +10,6 @@
 
 namespace slack::alerts {
 
-inline constexpr const char* kFailingAddressCode = "failing-address";
 inline constexpr const char* kNoAddressCode = "no-working-address";
 
 [[nodiscard]] Findings address_findings(FeatureContext& context);

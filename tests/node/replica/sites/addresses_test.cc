@@ -185,7 +185,7 @@ TEST(SiteAddresses, APeerThatIsCutOffLinksToItsOwnSiteAndBlamesNoAddress) {
 TEST(SiteAddresses, AnIdleClusterWritesNothing) {
   SitedShop team;
   team.idle(30s);
-  const auto version = [&] { return team.read("//status")["hash"]; };
+  const auto version = [&] { return team.read("//status")["state_hash"]; };
   const json before = version();
   ASSERT_FALSE(before.is_null());
   team.probes = 0;
