@@ -107,10 +107,10 @@ TEST_P(ThreeSites, AProxyPrefersItsOwnPeerAndOutlivesIt) {
 }
 
 TEST_P(ThreeSites, AllProxiesChooseOneSideButPassNothingOnTwice) {
-  cluster.links().set_isolated(1, true);
+  cluster.links().isolate(1);
   await("the larger side", [&] { return reaches(1, 2); });
   await("the site's own peer", [&] { return reaches(1, 1, {{"X-Muster-Via", "site-2"}}); });
-  cluster.links().set_isolated(2, true);
+  cluster.links().isolate(2);
   for (const int site : tests::kThreePeers) await("one peer", [&] { return reaches(site, 1); });
 }
 
