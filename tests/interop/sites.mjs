@@ -16,8 +16,8 @@ export const TRUST = { SSL_CERT_FILE: at("authorities.pem") };
 
 // Returns the arguments that follow `muster` or `install.sh` in the guide's command with `part`.
 export function fromGuide(part) {
-  const lines = GUIDE.split("\n").filter((line) => /^ *sudo /.test(line) && line.includes(part));
-  return lines[0].match(/(?:install\.sh|muster) ([^|]*)/)[1].trim().split(/ +/);
+  const command = GUIDE.match(/sudo [^`\n]*/g).find((one) => one.includes(part));
+  return command.match(/(?:install\.sh|muster) ([^|]*)/)[1].trim().split(/ +/);
 }
 
 export const curl = (...args) =>
