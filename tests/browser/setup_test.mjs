@@ -72,7 +72,8 @@ test("Caddy publishes the console, and no other admin route", async () => {
   assert.equal(await statusOf("GET", "/"), 302);
   assert.equal(await statusOf("POST", "/"), 404);
   assert.equal(await statusOf("GET", "/api/v1/incidents"), 401);
-  for (const path of ["/status", "/metrics", "/readyz", "/ui/../readyz", "/ui/%2e%2e/readyz"]) {
+  assert.equal(await statusOf("GET", "/readyz"), 200);
+  for (const path of ["/status", "/metrics", "/ui/../status", "/ui/%2e%2e/status"]) {
     assert.equal(await statusOf("GET", path), 404, path);
   }
 });

@@ -76,7 +76,7 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   using testing::ContainsRegex;
   using testing::StartsWith;
   const std::string bearer = "Authorization: Bearer " + token;
-  for (const char* path : {"/status", "/readyz", "/uix", "/api/v1", "//status", "/ui/../status",
+  for (const char* path : {"/status", "/sites", "/uix", "/api/v1", "//status", "/ui/../status",
                            "/api/v1/../../status", "/api/v1/%2e%2E/.%2e/status", "/ui/..%2fstatus",
                            "/ui/..\\status", "/ui/..", "/v2/../status"}) {
     const std::string response = fetch(path, {"-H", bearer});
