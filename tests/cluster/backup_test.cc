@@ -129,7 +129,7 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   const std::string file = (folder / "export").string();
   tests::send_to(cluster[1], UserCommand{.text = "add disk full"});
   EXPECT_THAT(run_muster({"export", "--config", config, "--to", file}),
-              HasSubstr("exported 1 document and"));
+              HasSubstr("exported 2 documents and"));  // The other one lists the peers.
   EXPECT_THAT(node::read_text_file(file)->text, HasSubstr("disk full"));
   tests::send_to(cluster[1], UserCommand{.text = "1 !done"});
   ASSERT_EQ(settle(cluster), "");
