@@ -389,7 +389,8 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--status-updates", to.status_updates,
                  "changes to the status page a minute; default: 0")
       ->check(CLI::Range(std::uint64_t{0}, kStatusUpdatesMax));
-  app.add_option("--first-day", to.first_day, "1 adds a self-test and an unmatched resolution")
+  app.add_option("--first-day", to.first_day,
+                 "1 adds sites, a self-test and an unmatched resolution")
       ->check(CLI::Range(0, 1));
   app.add_option("--tickets", to.tickets,
                  "tickets in a run, and incidents with a playbook; default: 0")

@@ -3,6 +3,7 @@
 #include "gossip/protocol/seed_dial.h"
 #include "simulation/plan/setup.h"
 #include "slack/fake/trackers/tracker.h"
+#include "slack/features/sites/watch.h"
 
 namespace simulation {
 
@@ -51,6 +52,14 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
       });
       continue;
     }
+    const auto answer = [on_result, id = call.call](const slack::HttpResult& result) {
+      on_result(node::PostAnswer{id, result});
+    };
+    if (proxies_ && call.request.url.contains(slack::sites::kProbePath)) {
+      trace_step(caller, "probes an address", "");
+      proxies_(caller.node, call.request, answer);
+      continue;
+    }
     const bool is_for_tracker = call.request.url.starts_with(slack::fake::kTrackerUrl);
     trace_step(caller, is_for_tracker ? "calls the tracker" : "posts a webhook", call.request.body);
     if (!is_for_tracker && !call.request.url.starts_with(kPagerUrl)) {
@@ -59,9 +68,7 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
     }
     if (is_for_tracker) ++tracker_requests_;
     const Pager& server = is_for_tracker ? tracker_ : pager_;
-    server(caller.node, call.request, [on_result, id = call.call](const slack::HttpResult& result) {
-      on_result(node::PostAnswer{id, result});
-    });
+    server(caller.node, call.request, answer);
   }
 }
 

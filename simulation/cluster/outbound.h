@@ -46,6 +46,8 @@ class Outbound {
   void set_pager(Pager pager) { pager_ = std::move(pager); }
   // `tracker` gets the requests to slack::fake::kTrackerUrl.
   void set_tracker(Pager tracker) { tracker_ = std::move(tracker); }
+  // `proxies` gets the probes of public addresses.
+  void set_proxies(Pager proxies) { proxies_ = std::move(proxies); }
   [[nodiscard]] std::uint64_t tracker_requests() const { return tracker_requests_; }
 
   // Traces and performs all of `effects` except its replies and notices, which it leaves intact.
@@ -68,6 +70,7 @@ class Outbound {
   WebhookReceiver webhooks_;
   Pager pager_;
   Pager tracker_;
+  Pager proxies_;
   std::uint64_t tracker_requests_ = 0;
 };
 

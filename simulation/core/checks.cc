@@ -248,6 +248,8 @@ constexpr std::array<CheckInfo, kChecks> kCheckInfos{{
      "every peer shows a resolution that has ended nothing, until the alert beside it ends"},
     {Check::kSelftestCleansUp, kLiveness, "selftest-cleans-up",
      "after healing, a self-test ends, and leaves no channel open without naming it"},
+    {Check::kDeadAddressIsKnown, kLiveness, "dead-address-is-known",
+     "after healing, every peer knows which addresses work, and a dead one has one self-alert"},
     {Check::kTicketIsCreatedOrRefused, kLiveness, "ticket-is-created-or-refused",
      "after healing, a task shows the ticket that was asked for, or why it was refused"},
     {Check::kTicketIsCreatedOnce, kSafety, "ticket-is-created-once",

@@ -146,6 +146,7 @@ enum class Check {
   kSettingIsOnEveryPeer,
   kUnmatchedResolutionIsShown,
   kSelftestCleansUp,
+  kDeadAddressIsKnown,
   kTicketIsCreatedOrRefused,
   kTicketIsCreatedOnce,
   kClosedTicketFinishesTask,

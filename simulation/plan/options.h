@@ -149,7 +149,7 @@ struct Options {
   std::uint64_t alerts = 0;               // Groups of the alert workload.
   std::uint64_t pages = 0;                // Pages per minute in the paging workload.
   std::uint64_t status_updates = 0;       // Requests per minute that change the status page.
-  std::uint64_t first_day = 0;            // 1 adds a self-test and an unmatched resolution.
+  std::uint64_t first_day = 0;            // 1 adds sites, a self-test and a stray resolution.
   std::uint64_t tickets = 0;              // Tickets, and incidents with a playbook.
   // 1 if requests go to the preferred side of a partition. With 0 they reach all sides.
   std::uint64_t balancer = 0;

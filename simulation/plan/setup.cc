@@ -8,6 +8,7 @@
 #include "simulation/plan/webhooks.h"
 #include "slack/domain/alert/model/record.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/webhooks/settings.h"
 #include "slack/workspace/persona/model/settings.h"
 
@@ -148,6 +149,10 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
   if (options.personas > 0) enable_personas(options, config);
   config.app.of<slack::WebhookEndpoints>() = webhook_endpoints(options);
+  if (options.first_day > 0) {
+    config.app.of<slack::sites::Place>() = {name_of(node), site_url_of(node), name_of(node),
+                                            "127.0.0.1:8080", "127.0.0.1:8081"};
+  }
   if (options.tickets > 0) {
     config.app.of<slack::incident::TrackerSettings>() = tracker_of(options).settings();
     if (config.app.console_url.empty()) config.app.console_url = "https://console.test";

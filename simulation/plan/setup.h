@@ -48,6 +48,11 @@ struct Setup {
 // Returns the node's name, which is also its initial address.
 [[nodiscard]] inline std::string name_of(NodeIndex node) { return std::string(1, letter_of(node)); }
 
+// With Options::first_day, each node is a site of its own.
+[[nodiscard]] inline std::string site_url_of(NodeIndex node) {
+  return "https://" + name_of(node) + ".site.test";
+}
+
 // Returns each node's setup, or nothing for an empty machine. `name` gives its name in a roster.
 [[nodiscard]] std::vector<std::optional<Setup>> first_setups(
     const Options& options, std::string (*name)(NodeIndex) = name_of);

@@ -17,6 +17,7 @@
 #include "simulation/run/routine_workload.h"
 #include "simulation/run/selftest_workload.h"
 #include "simulation/run/setup_workload.h"
+#include "simulation/run/site_workload.h"
 #include "simulation/run/split_edit_workload.h"
 #include "simulation/run/status_workload.h"
 #include "simulation/run/ticket_workload.h"
@@ -156,6 +157,7 @@ Workloads make_workloads(const WorkloadContext& context) {
   all.push_back(std::make_unique<SetupWorkload>(context));
   all.push_back(std::make_unique<SelftestWorkload>(context));
   all.push_back(std::make_unique<UnmatchedWorkload>(context));
+  all.push_back(std::make_unique<SiteWorkload>(context));
   all.push_back(std::make_unique<TicketWorkload>(context));
   all.push_back(std::make_unique<RoutineWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
