@@ -126,7 +126,8 @@ async function installRelease(t) {
   await sh(`${SLACK_VARIABLE} docker compose create`);
   const { pages, url } = await startPager(t);
   const paging = JSON.stringify({ webhook: { url, allow_http: true } });
-  await sh(`sed -i 's|"peers": {|"paging": ${paging}, &|; s|${CONSOLE}|https://m.test|' compose.yaml
+  await sh(`sed -i 's|"peers": {|"paging": ${paging}, &|; s|${CONSOLE}|https://localhost|' \\
+    compose.yaml
     ${SLACK_VARIABLE} ${UP}`);
   await muster(`apply - <<<'${JSON.stringify(ON_CALL)}'`);
   const monitor = await muster("admins grant monitor --service shop");
@@ -141,7 +142,7 @@ async function installRelease(t) {
     await retry("the alert is accepted",
       async () => (await post(`/api/v1/alerts/generic?token=${monitor}`, alert)).ok);
     const page = await until("the page", () => pages.find((text) => text.includes(alert.title)));
-    assert.ok((await post(page.match(/https:\/\/m\.test(\/paging\/[^"\\]+)/)[1])).ok);
+    assert.ok((await post(page.match(/https:\/\/localhost(\/paging\/[^"\\]+)/)[1])).ok);
   };
   await answers("add Replace the disk", "once");
   await worksAs("muster:0.4.0");
@@ -178,13 +179,14 @@ test("an installation of 0.4.0 whose files are just replaced keeps Slack and pag
 
 test("an app-level token selects Socket Mode", async () => {
   await sh("docker compose down --volumes --timeout 0");
-  const variables = "SLACK_APP_TOKEN=xapp-1\nSLACK_BOT_TOKEN=xoxb-1\nMUSTER_URL=https://m.test\n";
+  const variables =
+    "SLACK_APP_TOKEN=xapp-1\nSLACK_BOT_TOKEN=xoxb-1\nMUSTER_URL=https://m.localhost\n";
   writeFileSync(`${cwd}/.env`, variables);
   const { services } = JSON.parse(await sh("docker compose config --format json"));
   const text = services["muster-0"].environment.MUSTER_DEFAULTS;
   const { slack, admin } = JSON.parse(text);
   assert.deepEqual(Object.keys(slack), ["app_token_env", "bot_token_env", "enabled"]);
-  assert.equal(admin.public_url, "https://m.test");
+  assert.equal(admin.public_url, "https://m.localhost");
 });
 
 test("the image runs the demo, whose page the host reaches", async () => {

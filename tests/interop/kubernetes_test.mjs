@@ -148,7 +148,7 @@ test("the chart's other values reach a pod and an Ingress", async () => {
     image: { pullSecrets: ["registry"] },
     settings: { store: { map_bytes: 2 ** 36 } },
     extraSecrets: ["oidc"],
-    ingress: { host: "muster.example.com", className: "edge", annotations: { a: "b" } },
+    ingress: { host: "muster.localhost", className: "edge", annotations: { a: "b" } },
     storage: { size: "1Gi", className: "fast", accessMode: "ReadWriteOncePod" },
     podAnnotations: { a: "b" },
     nodeSelector: { pool: "pagers" },
@@ -162,7 +162,7 @@ test("the chart's other values reach a pod and an Ingress", async () => {
   assert.deepEqual(spec.imagePullSecrets, [{ name: "registry" }]);
   assert.equal(spec.containers[0].volumeMounts[0].mountPath, "/run/secrets/extra/oidc");
   assert.match(spec.initContainers[0].env[1].value, /"map_bytes": 68719476736\n/);
-  assert.equal((await settings()).admin.public_url, "https://muster.example.com");
+  assert.equal((await settings()).admin.public_url, "https://muster.localhost");
   assert.match(await sh("kubectl get ingress muster"), /edge +muster\.example\.com/);
   assert.match(await sh("kubectl get pvc store-muster-1"), /fast/);
   assert.deepEqual(await claimed(), ["ReadWriteOncePod"]);

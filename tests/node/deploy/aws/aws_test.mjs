@@ -72,12 +72,12 @@ async function validatesBothModules() {
 
 async function appliesTheGuidesExample() {
   const guide = fs.readFileSync(here("../../../../docs/guides/aws.md"), "utf8");
-  write("main.tf", guide.match(/```hcl(.*?)```/s)[1]);
+  write("main.tf", guide.match(/```hcl(.*?)```/s)[1].replaceAll(".example.com", ".localhost"));
   for (const name of ["prerequisites.tf", "example_override.tf"]) fs.copyFileSync(here(name), name);
   fs.symlinkSync(here("../../../.."), "muster");
   write("muster.deb", "the package");
   const { CertificateArn } =
-    await cloud.aws(["acm", "request-certificate", "--domain-name", "muster.example.com"]);
+    await cloud.aws(["acm", "request-certificate", "--domain-name", "muster.localhost"]);
   await tofu("get");
   await tofu("apply", "-auto-approve", "-parallelism=50", `-var=certificate_arn=${CertificateArn}`);
 }
@@ -201,7 +201,7 @@ async function aReloadAppliesOnlyValidSecrets() {
 
 function linksInPagesLeadToThePublicPort() {
   assert.deepEqual(JSON.parse(peers[0].read(`${peers[0].dir}/config.json`)).paging,
-    { public_url: "https://muster.example.com", ntfy: { url: "http://127.0.0.1:9" } });
+    { public_url: "https://muster.localhost", ntfy: { url: "http://127.0.0.1:9" } });
   assert.ok(forwarded(443, "alerts").includes("/paging/*"));
 }
 
