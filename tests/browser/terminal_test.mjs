@@ -8,6 +8,7 @@ import { createServer } from "node:https";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
+import { snippetsOf } from "../../node/console/pages/setup/monitors.js";
 import { dateTime, withLocalTimes } from "../../node/console/ui/format.js";
 import { muster } from "./support/demo.mjs";
 import { startSinglePeer } from "./support/joined_cluster.mjs";
@@ -141,4 +142,16 @@ test("--address takes an HTTPS URL, and checks its certificate", async (t) => {
     assert.match(await remote(address), /Priya Nair/);
   }
   await assert.rejects(remote(url.replace("//", "//ann:secret@")), /--address: /);
+});
+
+test("each monitor's settings send to every site", async () => {
+  const urls = ["https://oslo.localhost", "https://lima.localhost"];
+  const values = { urls, token: "TOKEN", service: "shop" };
+  const { monitors } = await peer.call("GET", "/api/v1/monitors");
+  for (const monitor of monitors.filter((one) => one.snippet.includes("${url"))) {
+    const text = snippetsOf(monitor, values).join("\n");
+    for (const url of urls) assert.ok(text.includes(new URL(url).host), monitor.name);
+  }
+  const texts = snippetsOf(monitors.find((one) => one.name === "alertmanager"), values);
+  assert.deepEqual(texts.map((text) => text.match(/- url: |credentials: /g).length), [4]);
 });

@@ -11,6 +11,7 @@
 #include "node/os/entropy.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/sites/place.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -64,6 +65,21 @@ TEST_F(ConfigTest, ReadsEverySetting) {
   EXPECT_EQ(config->log.rotate_files, 2U);
   EXPECT_EQ(config->map_bytes, 1U << 20);
   EXPECT_EQ(config->disk_reserve_bytes, 0U);
+}
+
+TEST_F(ConfigTest, ASiteHasANameAndAnAddressWithoutAPath) {
+  EXPECT_THAT(refusal_of("/site/url", "https://oslo.test"), HasSubstr("site.name"));
+  EXPECT_THAT(refusal_of("/site/name", "new york"), HasSubstr("without spaces"));
+  config_json["site"]["name"] = " Oslo ";
+  EXPECT_THAT(refusal_of("/site/url", "https://oslo.test/muster"), HasSubstr("not have a path"));
+  EXPECT_THAT(refusal_of("/site/url", "ftp://oslo.test"), HasSubstr("site.url"));
+  for (const char* url : {"oslo.test", "https://oslo.test/", " https://oslo.test/ui/ "}) {
+    config_json["site"]["url"] = url;
+    const auto config = load();
+    ASSERT_TRUE(config) << config.error().message;
+    EXPECT_EQ(config->replica.app.of<slack::sites::Place>().site, "oslo");
+    EXPECT_EQ(config->replica.app.of<slack::sites::Place>().url, "https://oslo.test");
+  }
 }
 
 TEST_F(ConfigTest, RefusesARetentionBelowTheMinimum) {

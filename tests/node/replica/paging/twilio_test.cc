@@ -40,6 +40,22 @@ auto with_twilio(const std::function<void(slack::oncall::ProviderSettings&)>& ch
   };
 }
 
+TEST(TwilioReports, AreAcceptedAtTheSiteForWhichTheyWereSigned) {
+  Pager team(kAnnHasSms, [](slack::AppSettings& app) {
+    app.of<slack::oncall::PagingSettings>().public_url = "https://shared.test";
+  });
+  const auto [body, signature] = simulation::twilio_callback(
+      "/paging/twilio/sms", {{"From", "+15005550001"}, {"Body", "ack"}}, "twilio-token");
+  node::HttpRequest reply{.method = "POST",
+                          .target = "/paging/twilio/sms",
+                          .body = body,
+                          .other_headers = {{"x-twilio-signature", signature}}};
+  reply.host = "other.test";
+  EXPECT_EQ(team.cluster.ask(0, reply).status, 403);
+  reply.host = "page.test";
+  EXPECT_EQ(team.cluster.ask(0, reply).status, 200);
+}
+
 TEST(TwilioReports, ABlockedTextShowsEverywhereAndEndsTheStepDespiteTheDirectMessage) {
   Pager team(kAnnHasSms);
   team.fire();

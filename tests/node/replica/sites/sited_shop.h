@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "slack/base/text/url.h"
 #include "slack/domain/sites/place.h"
 #include "tests/node/replica/self/operated_shop.h"
 
