@@ -161,7 +161,6 @@ void Driver::run_batch(const crdt::Now& now) {
     const bool reliable = reads_are_reliable();
     store_.abort();
     if (!reliable) return discard_unreliable_batch(now);
-    effects = answers_of(std::move(effects));
   } else if (const auto committed = store_.commit(); !committed) {
     if (crdt::injected(crdt::Bug::kAnswerOfFailedCommit)) {
       batch_.clear();

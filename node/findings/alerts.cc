@@ -5,6 +5,7 @@
 
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node {
 namespace {
@@ -63,6 +64,7 @@ void add_waiting_channels(const nlohmann::json& status, Findings& findings) {
        "Check that Slack is up and lets the app create channels. Muster keeps trying, the most "
        "severe first. Until then, use the console",
        wait > kChannelWaitSecondsMax});
+  if (slack::means_outage(error)) findings.back().self_alert = slack::SelfAlert::kAsSlackOutage;
 }
 
 }  // namespace

@@ -95,20 +95,31 @@ void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
 
 void add_clock_skew(const nlohmann::json& status, Findings& findings) {
   constexpr std::int64_t kToleranceMs = std::chrono::milliseconds(gossip::kClockTolerance).count();
+  fields::Names skewed;
   fields::Names skews;
+  std::int64_t ahead_sum = 0;  // Counts 1 for each clock that is ahead, and -1 for each behind.
+  std::int64_t measured = 0;
   for (const nlohmann::json& peer : fields::child(status, "peers")) {
     const std::int64_t ahead = slack::number_at(peer, "clock_ahead_ms").value_or(0);
-    if (ahead >= -kToleranceMs && ahead <= kToleranceMs) continue;
+    const bool is_skewed = ahead < -kToleranceMs || ahead > kToleranceMs;
+    if (is_skewed || !fields::is_unlinked(peer)) ++measured;
+    if (!is_skewed) continue;
+    ahead_sum += ahead < 0 ? -1 : 1;
     const auto seconds = static_cast<std::uint64_t>(std::abs(ahead / 500) + 1) / 2;
-    skews.push_back(fields::text_at(peer, "name") + " is " + fields::seconds_text(seconds) +
+    skewed.push_back(fields::text_at(peer, "name"));
+    skews.push_back(skewed.back() + " is " + fields::seconds_text(seconds) +
                     (ahead < 0 ? " behind" : " ahead"));
   }
   if (skews.empty()) return;
-  findings.push_back(
-      {"peer-clock-skew",
-       "The peers' clocks differ. Compared with this peer's clock, " + fields::comma_list(skews),
-       "Synchronize the wrong clock, for example with `timedatectl set-ntp true`. "
-       "The peer needs no restart"});
+  // Of two peers, either can be wrong. Of more, this one is if it differs from all in one way.
+  const std::string own = fields::text_at(status, "name");
+  if (measured > 1 && std::abs(ahead_sum) == measured) skewed = {own};
+  findings.push_back({"peer-clock-skew",
+                      crdt::concat("The clock of ", fields::comma_list(skewed),
+                                   " differs from that of ", measured > 1 ? "the other peers" : own,
+                                   ". Compared with ", own, ", ", fields::comma_list(skews)),
+                      "Synchronize the wrong clock, for example with `timedatectl set-ntp true`. "
+                      "The peer needs no restart"});
 }
 
 Finding shared_suffix(const std::string& suffix, const fields::Names& names, bool roster) {

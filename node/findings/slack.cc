@@ -71,6 +71,7 @@ void add_refusals(const nlohmann::json& status, const nlohmann::json& backlog, c
     }
     findings.push_back(
         {code, std::move(what), refusal_advice(where, error) + ". Muster retries automatically"});
+    if (slack::means_outage(error)) findings.back().self_alert = slack::SelfAlert::kAsSlackOutage;
   }
 }
 

@@ -22,7 +22,8 @@ Findings check_socket_mode(std::string_view metrics) {
     case SocketState::kConnecting:
       return socket_down("it is still connecting", "Check again in a few seconds", false);
     case SocketState::kUnreachable:
-      return socket_down("the last attempt failed", kCheckSocketRoute);
+      return {with_self_alert(slack::SelfAlert::kAsSlackOutage,
+                              socket_down("the last attempt failed", kCheckSocketRoute).front())};
     case SocketState::kRefusedToken:
       return socket_down("Slack refuses its app-level token", kReplaceAppToken);
     case SocketState::kDisabled:

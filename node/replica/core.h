@@ -69,7 +69,7 @@ struct ReplicaCore {
   Counters counters;
   SlackClock slack_clock;
   crdt::WallTime expiry_time{};  // See slack::FeatureContext::expiry_time().
-  bool takes_alerts = false;     // What /readyz?for=alerts said at the end of the previous batch.
+  bool takes_alerts = false;     // What /readyz?for=alerts said when a batch last ended.
   crdt::Now now;                 // The time of the current step.
   Effects effects;               // The effects of the current step.
   crdt::Transaction* transaction = nullptr;  // The transaction of the current step.
@@ -84,6 +84,7 @@ struct ReplicaCore {
   IsolationWatch isolation_watch;
   SharedSettingsReader shared_settings;
   std::optional<Findings> findings;  // See slack::FeatureContext::own_findings().
+  bool are_findings_outdated = false;
 
  private:
   void on_insert(const crdt::Record& record);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "slack/base/text/url.h"
 #include "slack/runtime/feature/refusal.h"
 
 namespace node {

@@ -87,6 +87,12 @@ std::optional<crdt::Instant> FeatureHost::tick(const crdt::Now& now) {
   return deadline;
 }
 
+std::optional<crdt::Instant> FeatureHost::tick_stranded() {
+  std::optional<crdt::Instant> deadline = feature_->tick_stranded();
+  keep_earliest(deadline, calls_.flush());
+  return deadline;
+}
+
 void FeatureHost::add_to(Status& status) const {
   for (const auto& [name, help] : manifest_.counters) {
     status.counters.emplace(name, counters_.at(name));

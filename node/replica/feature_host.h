@@ -43,6 +43,7 @@ class FeatureHost final : private slack::FeatureContext {
   [[nodiscard]] std::vector<slack::Route> routes();
   // Runs the feature's background work and returns its next deadline.
   [[nodiscard]] std::optional<crdt::Instant> tick(const crdt::Now& now);
+  [[nodiscard]] std::optional<crdt::Instant> tick_stranded();
 
   void add_to(Status& status) const;
 
@@ -113,6 +114,7 @@ class FeatureHost final : private slack::FeatureContext {
   const Findings* own_findings() const override {
     return core_.findings ? &*core_.findings : nullptr;
   }
+  void recheck_health() override { core_.are_findings_outdated = true; }
   bool queue_long(const slack::LongKind& kind, slack::LongWork work) override {
     return core_.long_requests.add(kind, std::move(work), core_.takes_alerts);
   }

@@ -28,6 +28,7 @@ using crdt::Now;
 // The minimum lifetime of a Replica before a repair may start a new epoch. Each new epoch drops all
 // links, so one should cover all corrupt documents found in this time.
 constexpr std::chrono::seconds kEpochMin{5};
+constexpr std::chrono::minutes kStrandedAfter{4};  // As for a peer that is cut off.
 
 }  // namespace
 
@@ -121,8 +122,10 @@ class Replica::Impl {
   void on(const Now&, const StreamDrained& drained) { admin_.streams().drained(drained.exchange); }
 
   void on(const Now& now, const LinkOpened& opened) {
-    if (!core_.peer) return core_.effects.closes.push_back({opened.link});
-    core_.peer->link_opened(now.steady, opened.link, opened.address, opened.from);
+    if (core_.peer)
+      return core_.peer->link_opened(now.steady, opened.link, opened.address, opened.from);
+    stranded_at_ = now.steady + kStrandedAfter;  // Only a peer that can write dials.
+    core_.effects.closes.push_back({opened.link});
   }
 
   void on(const Now& now, const LinkBytes& bytes) {
@@ -173,6 +176,7 @@ class Replica::Impl {
     }
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
+    health_.tick(now);  // The features must act in the batch whose /readyz first returns 200.
     const bool may_write = core_.why_unavailable().empty();
     core_.long_requests.run_turn(may_write);
     router_.retry_deferred(now);
@@ -192,6 +196,10 @@ class Replica::Impl {
       core_.peer->batch_end(now.steady);
       expiry_clock_.store();
       if (!may_write && core_.why_unavailable().empty()) keep_earliest(wake_at, now.steady);
+    } else if (now.steady < stranded_at_) {
+      keep_earliest(wake_at, stranded_at_);
+    } else {
+      for (const auto& host : features_) keep_earliest(wake_at, host->tick_stranded());
     }
     held_.release(now.steady);
     admin_.release(now.steady);
@@ -292,6 +300,7 @@ class Replica::Impl {
                           },
                           [this](const DeliveryRefused& refused) { core_.note_refusal(refused); }};
   Health health_{core_, began_};
+  Instant stranded_at_ = began_ + kStrandedAfter;  // See slack::Feature::tick_stranded().
   ExpiryClock expiry_clock_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};

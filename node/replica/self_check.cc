@@ -11,8 +11,6 @@
 #include "node/findings/status.h"
 #include "node/findings/storage.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/sites/place.h"
-#include "slack/runtime/feature/documents.h"
 
 namespace node {
 namespace {
@@ -72,19 +70,11 @@ crdt::Instant SelfCheck::tick() {
   reports_.store(system_.disk_free_bytes >= system_.disk_reserve_bytes);
   const bool is_available = core_.why_unavailable().empty();
   if (std::exchange(was_available_, is_available) != is_available) expedite();
-  if (have_addresses_changed()) settings_changed();
+  if (std::exchange(core_.are_findings_outdated, false)) settings_changed();
   if (core_.now.steady >= status_due_) check_now();
   if (!is_available) return status_due_;  // The features refuse requests.
   if (core_.now.steady >= features_due_) start_feature_checks();
   return std::min(status_due_, features_due_);
-}
-
-bool SelfCheck::have_addresses_changed() {
-  if (core_.now.steady < addresses_due_) return false;
-  addresses_due_ = core_.now.steady + kCheckPauseMin;
-  if (core_.config.app.of<slack::sites::Place>().admin_listen.empty()) return false;
-  const auto version = core_.documents.version(slack::documents::kSites.key());
-  return version && std::exchange(addresses_version_, *version).value_or(*version) != *version;
 }
 
 void SelfCheck::start_feature_checks() {

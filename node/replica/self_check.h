@@ -33,8 +33,6 @@ class SelfCheck {
   [[nodiscard]] ClusterHealth cluster_health() const;
 
  private:
-  // Whether a peer has published a new place or verdict since the previous call.
-  [[nodiscard]] bool have_addresses_changed();
   void start_feature_checks();
   void check_now();
   [[nodiscard]] Findings check_links(const Status& status);
@@ -51,8 +49,6 @@ class SelfCheck {
   std::optional<crdt::Instant> checked_at_;
   crdt::Instant status_due_;
   crdt::Instant features_due_;
-  crdt::Instant addresses_due_ = crdt::Instant::min();
-  std::optional<std::uint64_t> addresses_version_;
   int feature_parts_ = 0;  // Of the latest run.
   int slowdown_ = 1;       // Multiplies the pauses between checks.
   bool was_available_ = true;

@@ -72,7 +72,7 @@ crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& ta
 bool SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
                       const std::string& bot_token, std::string arguments,
                       slack::OnCallResult on_result) {
-  if (!enabled() || next_at(now, target) > now) return false;
+  if (!core_.config.slack_calls || next_at(now, target) > now) return false;
   budget_.spend(now, target.installation, target.method, target.channel);
   ApiCall call{draw_id(), target.installation, target.method, "{}",
                target.uses_bot() ? bot_token : target.token};
@@ -128,7 +128,8 @@ void SlackCalls::track_failures(crdt::Instant now, const InFlight& call, const A
   // All peers share the tokens from OAuth. not_authed means that the workspace has no token.
   const bool own_fault = bad_token && call.configured_token && outcome.error != "not_authed";
   failures_in_a_row_ = bad_transport || own_fault ? failures_in_a_row_ + 1 : 0;
-  if (failures_in_a_row_ >= kFailuresToYield && core_.peer->reach().linked > 0) yielded_at_ = now;
+  if (failures_in_a_row_ >= kFailuresToYield && core_.peer && core_.peer->reach().linked > 0)
+    yielded_at_ = now;
 }
 
 void SlackCalls::count_outcome(const slack::ApiOutcome& outcome) {

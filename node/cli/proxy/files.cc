@@ -9,6 +9,8 @@
 #include "node/cli/proxy/template.h"
 #include "node/config/base_url.h"
 #include "node/web/embedded.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/url.h"
 
 namespace node {
 std::span<const EmbeddedFile> proxy_templates();
@@ -25,19 +27,19 @@ constexpr std::string_view kBridgePort = "7180";
 constexpr std::string_view kHaproxyTls =
     " ssl crt /etc/haproxy/muster.pem ssl-min-ver TLSv1.2 alpn h2,http/1.1";
 
-std::string joined_texts(const Texts& texts, std::string_view separator = " ") {
-  std::string out;
-  for (const std::string& text : texts) out.append(out.empty() ? "" : separator).append(text);
-  return out;
+std::string spaced(const Texts& texts) {
+  return texts | std::views::join_with(' ') | std::ranges::to<std::string>();
 }
 
 bool is_https_url(const std::string& url) { return url.starts_with("https://"); }
-std::string without_scheme(const std::string& url) { return url.substr(url.rfind('/') + 1); }
+std::string name_in_url(const std::string& url) {
+  return std::string(slack::authority_of_url(url));
+}
 std::string host_in_url(const std::string& url) { return parse_base_url(url).value().host; }
 
 // The result begins with a colon.
 std::string port_in_url(const std::string& url) {
-  const std::string port = without_scheme(url).substr(host_in_url(url).size());
+  const std::string port = name_in_url(url).substr(host_in_url(url).size());
   return !port.empty() ? port : is_https_url(url) ? ":443" : ":80";
 }
 
@@ -61,10 +63,7 @@ nlohmann::json caddy_list(const char* name, const char* comment, auto&& servers)
     slack.push_back(server.slack);
     admin.push_back(server.admin);
   }
-  return {{"list", name},
-          {"comment", comment},
-          {"slack", joined_texts(slack)},
-          {"admin", joined_texts(admin)}};
+  return {{"list", name}, {"comment", comment}, {"slack", spaced(slack)}, {"admin", spaced(admin)}};
 }
 
 // Adds the lists of servers, and which of them each kind of caller may use.
@@ -104,10 +103,10 @@ std::string haproxy_server_options(const ProxyLayout& layout, const ProxyServer&
 // Another site's proxy is named like its host, because that name becomes the Host header.
 nlohmann::json haproxy_server(const ProxyLayout& layout, const ProxyServer& server) {
   const bool is_proxy = !server.url.empty();
-  const std::string name = is_proxy ? without_scheme(server.url) : server.peers.front();
+  const std::string name = is_proxy ? name_in_url(server.url) : server.peers.front();
   const std::string proxy = is_proxy ? host_in_url(server.url) + port_in_url(server.url) : "";
   return {{"name", name},
-          {"peer_names", joined_texts(server.peers)},
+          {"peer_names", spaced(server.peers)},
           {"slack", is_proxy ? proxy : server.slack},
           {"admin", is_proxy ? proxy : server.admin},
           {"options", haproxy_server_options(layout, server)},
@@ -138,7 +137,7 @@ std::string caddy_file(const ProxyLayout& layout) {
       server.slack = server.admin = crdt::concat(host, ":", kBridgePort);
       values["remotes"].push_back({{"site", server.site},
                                    {"url", server.url},
-                                   {"name", without_scheme(server.url)},
+                                   {"name", name_in_url(server.url)},
                                    {"bridge_host", host},
                                    {"bridge_port", kBridgePort}});
     }
@@ -149,14 +148,14 @@ std::string caddy_file(const ProxyLayout& layout) {
   add_caddy_lists(values, std::move(servers), has_sites);
   Texts names;
   for (const std::string& url : layout.urls)
-    names.push_back(is_https_url(url) ? without_scheme(url) : url);
+    names.push_back(is_https_url(url) ? name_in_url(url) : url);
   std::set<std::string> plain;
   for (const std::string& url : layout.shared_urls) {
     if (is_https_url(url)) plain.insert("http://" + host_in_url(url));
   }
-  values.update({{"names", joined_texts(names, ", ")},
+  values.update({{"names", slack::comma_list(names)},
                  {"shares_names", !plain.empty() && !values["remotes"].empty()},
-                 {"plain_shared_names", joined_texts({plain.begin(), plain.end()}, ", ")}});
+                 {"plain_shared_names", slack::comma_list(plain)}});
   return filled_proxy_file("caddy", layout, std::move(values));
 }
 

@@ -12,6 +12,7 @@
 #include "node/net/host_port.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/url.h"
 #include "slack/domain/sites/place.h"
 
 namespace node::cli {
@@ -52,10 +53,6 @@ bool is_in_network(const std::string& host, const std::string& network) {
   return canonical_network(host + network.substr(slash)) == network;
 }
 
-bool is_loopback_host(const std::string& host) {
-  return host == "localhost" || host == "::1" || host.starts_with("127.");
-}
-
 // Where this machine reaches the listener, if it can.
 std::optional<HostPort> listener_of(const Place& place, const std::string& listen,
                                     bool is_this_machine) {
@@ -66,7 +63,7 @@ std::optional<HostPort> listener_of(const Place& place, const std::string& liste
   } else if (is_wildcard(*address)) {
     address->host = place.host;
   }
-  if (is_wildcard(*address) || (is_loopback_host(address->host) && !is_this_machine))
+  if (is_wildcard(*address) || (slack::is_loopback_host(address->host) && !is_this_machine))
     return std::nullopt;
   return *address;
 }

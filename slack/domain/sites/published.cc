@@ -25,10 +25,10 @@ Decoded<PublishedPeers> published_peers(DocumentReader& documents) {
   return decoded<&read_published_peers>(documents, documents::kSites.key());
 }
 
-bool publish(FeatureContext& context, const Published& own) {
+void publish(FeatureContext& context, const Published& own) {
   const std::string path = crdt::child_path(kPublishedPrefix, context.peer_names().front());
-  return context.update(documents::kSites.key(), context.cluster_time(),
-                        [&](crdt::Edit& edit) { edit.write(path, pack(own)); });
+  context.update(documents::kSites.key(), context.cluster_time(),
+                 [&](crdt::Edit& edit) { edit.write(path, pack(own)); });
 }
 
 std::optional<Place> place_with_host(DocumentReader& documents, std::string_view host) {

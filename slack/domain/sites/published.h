@@ -39,8 +39,7 @@ struct Published {
 using PublishedPeers = std::map<std::string, Published, std::less<>>;
 
 [[nodiscard]] Decoded<PublishedPeers> published_peers(DocumentReader& documents);
-// Returns false if the store has refused it.
-bool publish(FeatureContext& context, const Published& own);
+void publish(FeatureContext& context, const Published& own);
 
 // Returns the place whose site has the address that a request's Host header names.
 [[nodiscard]] std::optional<Place> place_with_host(DocumentReader& documents,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <set>
+#include <type_traits>
 #include <utility>
 
 #include "slack/features/paging/front/answers.h"
@@ -41,24 +42,23 @@ class PagingFeature final : public Feature {
       std::ranges::for_each(parts.watch.active_incidents(), add);
       return homes;
     };
-    directory_->run = [this, &context](const Caller& caller, const PagerCommand& command,
-                                       const crdt::RequestId& id) {
-      OnCallSetup setup(context);
-      const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
-      return run_pager_command(parts_->scope_of(caller, audit, setup), command, id);
+    directory_->run = [this](const Caller& caller, const PagerCommand& command,
+                             const crdt::RequestId& id) {
+      return act_as(caller, [&](const auto& call) { return run_pager_command(call, command, id); });
     };
-    directory_->press = [this, &context](std::string_view value, const RequestOrigin& press) {
-      OnCallSetup setup(context);
-      const Caller caller{
-          .role = Role::kResponder, .user = std::string(press.user), .is_from_page = true};
-      const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
-      return answer_as(parts_->scope_of(caller, audit, setup), value, press);
+    directory_->press = [this](std::string_view value, const RequestOrigin& press) {
+      return act_as(
+          {.role = Role::kResponder, .user = std::string(press.user), .is_from_page = true},
+          [&](const auto& call) { return answer_as(call, value, press); });
     };
     directory_->send_test = std::bind_front(&PagingFeature::send_test_page, this);
   }
 
   [[nodiscard]] std::vector<Route> routes() override { return paging_routes(parts_); }
   [[nodiscard]] work::Workers workers() override { return parts_->workers; }
+  [[nodiscard]] std::optional<crdt::Instant> tick_stranded() override {
+    return parts_->alarm.tick();
+  }
 
   [[nodiscard]] Backlog backlog() const override {
     const FiringAlerts totals = parts_->alert_pager.totals();
@@ -72,6 +72,15 @@ class PagingFeature final : public Feature {
   }
 
  private:
+  template <class Action>
+  std::invoke_result_t<Action, const OnCallScope&> act_as(const Caller& caller,
+                                                          const Action& action) {
+    FeatureContext& context = parts_->context;
+    OnCallSetup setup(context);
+    const Audit audit = [&](const AuditEvent& event) { context.audit(caller.user, event); };
+    return action(parts_->scope_of(caller, audit, setup));
+  }
+
   void send_test_page(const std::string& user, const alerts::OnTested& done) {
     const std::vector<Contact> contacts = OnCallSetup(parts_->context).contacts(user);
     parts_->test_pages.send(parts_->context, user, contacts, [=](const auto& results) {

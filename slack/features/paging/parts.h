@@ -20,6 +20,7 @@
 #include "slack/features/paging/notices/team_notices.h"
 #include "slack/features/paging/results/end_notices.h"
 #include "slack/features/paging/results/loss_watch.h"
+#include "slack/features/paging/results/stranded_alarm.h"
 #include "slack/features/paging/send/provider_setup.h"
 #include "slack/features/paging/setup_upkeep.h"
 #include "slack/runtime/work/after_start.h"
@@ -55,6 +56,7 @@ struct PagingParts {
   Dispatcher dispatcher{store, watch, addresses};
   Outboxes& outboxes = dispatcher.outboxes();
   LossWatch losses{context, outboxes};
+  StrandedAlarm alarm{context, watch};
   Escalator escalator{store, watch, dispatcher, turns};
   Handoffs handoffs{watch, outboxes};
   DutyWatch duties{context, outboxes};

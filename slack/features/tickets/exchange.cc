@@ -11,6 +11,7 @@
 #include "slack/base/text/form.h"
 #include "slack/base/text/placeholders.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/url.h"
 #include "slack/runtime/feature/isolation.h"
 #include "slack/runtime/feature/refusal.h"
 

@@ -157,6 +157,8 @@ class FeatureContext : public DocumentReader {
   [[nodiscard]] virtual bool must_probe(std::string_view /*server*/) const { return false; }
   // The results of this peer's background health checks, or null until each has run once.
   [[nodiscard]] virtual const std::vector<Finding>* own_findings() const { return nullptr; }
+  // Has those checks repeated soon, because something that they read has changed.
+  virtual void recheck_health() {}
   // One key for each rotation of the cluster secret: the current one, then the latest first. Before
   // a rotation, the key of the first secret, if this peer has one.
   [[nodiscard]] virtual std::vector<LinkKey> link_keys() const { return {}; }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "slack/runtime/feature/backlog.h"
@@ -30,6 +31,10 @@ class Feature {
   // Called once, after start(). The workers are suspended while the peer is joining, catching up
   // or read-only.
   [[nodiscard]] virtual work::Workers workers() { return {}; }
+
+  // Runs in their place on a read-only peer that has had no sign of a writable one for some
+  // minutes, so that probably no peer takes alerts. Returns the next deadline.
+  [[nodiscard]] virtual std::optional<crdt::Instant> tick_stranded() { return std::nullopt; }
 
   [[nodiscard]] virtual Backlog backlog() const { return {}; }
 };

@@ -25,9 +25,4 @@ inline constexpr std::string_view kSlackServer = "slack";
 inline constexpr std::string_view kAwaitsOtherPeers =
     "the network has just returned, and this peer is waiting for the others";
 
-// Returns the URL up to its port.
-[[nodiscard]] inline std::string_view server_of_url(std::string_view url) {
-  return url.substr(0, url.find_first_of("/?#", url.find("://") + 3));
-}
-
 }  // namespace slack

@@ -11,10 +11,11 @@ namespace slack {
 // When a problem raises a self-alert. Only the peer that has found it decides that.
 enum class SelfAlert {
   kIfItLasts,
-  kForEachPeer,  // As that, and it is news when a second peer has the problem.
-  kAfterADay,    // It is expected for some hours, as during an upgrade.
-  kByPaging,     // The page of a self-alert can cause it, so only paging decides when.
-  kNever,        // A stranger can cause it, or people are told of it in another way.
+  kForEachPeer,    // As that, and it is news when a second peer has the problem.
+  kAfterADay,      // It is expected for some hours, as during an upgrade.
+  kByPaging,       // The page of a self-alert can cause it, so only paging decides when.
+  kAsSlackOutage,  // It is one of several effects of that outage, which has one alert.
+  kNever,          // A stranger can cause it, or people are told of it in another way.
 };
 
 // `message` and `remedy` are sentences without the final period.

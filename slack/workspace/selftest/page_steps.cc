@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/url.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/oncall/test_answers.h"
 #include "slack/domain/sites/place.h"

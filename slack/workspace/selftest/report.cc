@@ -5,6 +5,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/url.h"
 #include "slack/domain/sites/place.h"
 #include "slack/workspace/selftest/page_steps.h"
 

@@ -24,6 +24,8 @@ void run_examples_in(const std::string& folder) {
 
 TEST(PartitionExamples, AllPass) { run_examples_in("partitions"); }
 
+TEST(SelfAlertExamples, AllPass) { run_examples_in("self-alerts"); }
+
 TEST(PagingExamples, AllPass) { run_examples_in("paging"); }
 
 }  // namespace

@@ -88,11 +88,6 @@ TEST_F(SimulatedScenario, TheReportListsShiftsAbsencesWindowsAndTextsThatDiffer)
             text.npos);
 }
 
-TEST_F(SimulatedScenario, TheOperatorsHearOfADeadPeerAndALostPageInTime) {
-  for (const char* name : {"self-alerts/dead-peers", "self-alerts/lost-page"})
-    run_file(0, example(name));
-}
-
 TEST_F(SimulatedScenario, TheReadmeShowsAnExampleInFull) {
   EXPECT_THAT(text_of(tests::source_dir() + "/README.md"),
               HasSubstr(text_of(example("partition"))));

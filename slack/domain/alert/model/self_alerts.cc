@@ -7,6 +7,7 @@
 #include "slack/domain/alert/model/severity_names.h"
 #include "slack/domain/alert/model/wording.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::alerts {
@@ -59,6 +60,36 @@ std::string fallback_for(const oncall::Safeguards& safeguards, const Routing& ro
   return is_self_alert(routing) && (fallback.empty() || routing.policies.contains(fallback))
              ? oncall::kOperatorsTarget
              : fallback;
+}
+
+std::vector<std::string> first_to_hear(FeatureContext& context, const AlertConfig& config,
+                                       const Routing& routing) {
+  std::vector<std::string> people;
+  if (routing.silence) return people;
+  oncall::OnCallSetup setup(context);
+  for (const std::string& target :
+       {*routing.policies.begin(), fallback_for(config.safeguards, routing)}) {
+    const oncall::Policy policy = setup.policy_for(target).value_or(oncall::Policy());
+    for (const oncall::PolicyStep& step : policy.steps) {
+      for (const std::string& user : setup.people_to_notify(step, setup.peer().now)) {
+        if (!setup.contacts_for_page(user, !routing.is_urgent).empty()) people.push_back(user);
+      }
+      if (!people.empty()) return people;
+    }
+  }
+  return people;
+}
+
+Trouble& add_failing_provider(Troubles& troubles, std::string_view provider, crdt::Instant due) {
+  static constexpr const char* kCode = "failing-provider";
+  auto trouble = std::ranges::find(troubles, kCode, &Trouble::code);
+  if (trouble == troubles.end()) trouble = troubles.insert(trouble, {kCode});
+  trouble->members.emplace(provider);
+  trouble->title =
+      "Muster cannot send by " + listed({trouble->members.begin(), trouble->members.end()});
+  if (!std::ranges::contains(troubles, kLostPagesCode, &Trouble::code))
+    trouble->due = std::min(trouble->due, due);
+  return *trouble;
 }
 
 std::vector<std::string> affected_alert_names(FeatureContext& context, const Labels& labels) {

@@ -24,6 +24,11 @@ inline constexpr const char* kQuietSelfSeverity = "warning";
 [[nodiscard]] std::string fallback_for(const oncall::Safeguards& safeguards,
                                        const Routing& routing);
 
+// Returns the people of the first step that can reach anyone, in its policy or else the fallback.
+[[nodiscard]] std::vector<std::string> first_to_hear(FeatureContext& context,
+                                                     const AlertConfig& config,
+                                                     const Routing& routing);
+
 // Has the first few of Trouble::alerts.
 inline constexpr const char* kAffectedAlertLabel = "alert";
 // Returns the present names of those that are public, in markup.
@@ -49,6 +54,12 @@ struct Trouble {
 };
 
 using Troubles = std::vector<Trouble>;
+
+inline constexpr const char* kLostPagesCode = "lost-pages";
+
+// Adds the provider to the one trouble about failing providers, and returns that. It raises no
+// alert beside the one for lost pages.
+Trouble& add_failing_provider(Troubles& troubles, std::string_view provider, crdt::Instant due);
 
 struct PagingHealth {
   Troubles troubles{};

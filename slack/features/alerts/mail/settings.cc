@@ -9,16 +9,13 @@
 #include "slack/base/text/form.h"
 #include "slack/base/text/labels.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/url.h"
 #include "slack/domain/oncall/entries/values.h"
 
 namespace slack::alerts {
 namespace {
 
 using oncall::ProviderSettings;
-
-bool is_loopback_url(const std::string& url) {
-  return re2::RE2::FullMatch(url, R"(\w+://(localhost|127\.0\.0\.1|\[::1\])(:\d+)?(/.*)?)");
-}
 
 std::vector<std::string> listed_senders(const ProviderSettings& mailbox) {
   static const re2::RE2 kEntry(R"(([^\s,;]+))");
@@ -61,7 +58,8 @@ void load_mailbox(ValueReader& section, ConfigServices&, ProviderSettings& mailb
   if (token_url.empty() != mailbox.at("client_id").empty())
     section.fail("token_url", "OAuth needs both this and `client_id`");
   if (!token_url.empty())
-    std::ignore = oncall::read_web_url(section["token_url"], is_loopback_url(token_url), false);
+    std::ignore = oncall::read_web_url(section["token_url"],
+                                       is_loopback_host(authority_of_url(token_url)), false);
 }
 
 bool mailbox_uses_oauth(const SettingOwners& in) {
@@ -118,8 +116,8 @@ std::optional<HttpCall> token_request(const ProviderSettings& mailbox) {
 }
 
 MailboxLogin login_of(const ProviderSettings& mailbox, const std::string& access_token) {
-  const bool is_plain =
-      mailbox.at("tls").empty() ? is_loopback_url(mailbox.url) : mailbox.at("tls") == "off";
+  const bool is_plain = mailbox.at("tls").empty() ? is_loopback_host(authority_of_url(mailbox.url))
+                                                  : mailbox.at("tls") == "off";
   return {mailbox.user, access_token.empty() ? mailbox.secret_at("password") : access_token,
           !access_token.empty(), is_plain ? MailTls::kOff : MailTls::kRequired};
 }

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/contacts/provider.h"
 #include "slack/features/alerts/self/checks.h"
 #include "slack/runtime/feature/token_service.h"
 #include "slack/runtime/hooks/finding.h"
@@ -28,6 +30,13 @@ Trouble trouble_of_finding(const Finding& finding) {
   return {.code = finding.code,
           .title = message.substr(0, end),
           .advice = crdt::concat(to_valid_utf8(detail), finding.remedy, ".")};
+}
+
+// A title that says "this peer" needs that peer's name. Any other would blame the wrong peer.
+bool is_about_its_finder(const Finding& finding, const std::string& title) {
+  const std::string words = to_lower(title);
+  return finding.self_alert == SelfAlert::kForEachPeer || words.contains("this peer") ||
+         words.contains("this machine");
 }
 
 Trouble trouble_of_sender(const std::string& token, const RefusedSender& refused) {
@@ -101,19 +110,32 @@ void TroubleCauses::add_findings(Troubles& troubles) {
   for (const Finding& finding : *findings) {
     const std::string& code = finding.code;
     if (!finding.is_problem || finding.self_alert == SelfAlert::kNever) continue;
+    const auto due = [&] {
+      const crdt::Instant since = before.try_emplace(code, context_.now().steady).first->second;
+      return (found_since_[code] = since) + kFindingLastsAfter;
+    };
+    if (finding.self_alert == SelfAlert::kAsSlackOutage) {
+      Trouble& outage = add_failing_provider(troubles, oncall::kDirectMessages, due());
+      if (outage.advice.empty()) outage.advice = finding.remedy + '.';
+      continue;
+    }
     auto trouble = std::ranges::find(troubles, code, &Trouble::code);
     const bool is_first = trouble == troubles.end();
     if (is_first) trouble = troubles.insert(trouble, trouble_of_finding(finding));
     if (finding.self_alert == SelfAlert::kByPaging) continue;
     if (!finding.about.empty()) trouble->members.insert(finding.about);
     if (!is_first) continue;
-    found_since_[code] = before.try_emplace(code, context_.now().steady).first->second;
-    trouble->due = found_since_[code] + kFindingLastsAfter;
+    trouble->due = due();
     if (finding.self_alert == SelfAlert::kAfterADay) trouble->due += kUpgradeTakesMax;
     const std::string own = context_.peer_names().front();
     if (finding.self_alert == SelfAlert::kForEachPeer) trouble->members.insert(own);
-    if (context_.cluster().peers > 1) trouble->title.insert(0, crdt::concat("Peer ", own, ": "));
-    trouble->advice += " `muster doctor` lists all findings.";
+    if (context_.cluster().peers == 1) {
+      trouble->advice += " `muster doctor` lists all findings.";
+    } else {
+      if (is_about_its_finder(finding, trouble->title))
+        trouble->title.insert(0, crdt::concat("Peer ", own, ": "));
+      trouble->advice += crdt::concat(" `muster doctor` on ", own, " lists all findings.");
+    }
   }
 }
 

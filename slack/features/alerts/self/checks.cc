@@ -4,7 +4,6 @@
 
 #include "slack/domain/alert/model/self_alerts.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/heartbeats/settings.h"
 #include "slack/features/alerts/store/omissions.h"
 #include "slack/features/alerts/store/unmatched.h"
@@ -23,18 +22,7 @@ bool sends_own_heartbeat(const FeatureContext& context) {
 bool quiet_self_alerts_arrive(FeatureContext& context, const AlertConfig& config) {
   const Routing routing =
       route_self_alert(config, {{"integration", kSelfService}, {"severity", kQuietSelfSeverity}});
-  if (routing.silence) return true;
-  oncall::OnCallSetup setup(context);
-  for (const std::string& target :
-       {fallback_for(config.safeguards, routing), *routing.policies.begin()}) {
-    const oncall::Policy policy = setup.policy_for(target).value_or(oncall::Policy());
-    for (const oncall::PolicyStep& step : policy.steps) {
-      for (const std::string& user : setup.people_to_notify(step, setup.peer().now)) {
-        if (!setup.contacts_for_page(user, true).empty()) return true;
-      }
-    }
-  }
-  return false;
+  return routing.silence || !first_to_hear(context, config, routing).empty();
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/domain/alert/incident_facts.h"
 #include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/packed.h"
@@ -45,6 +46,19 @@ AlertEvent event_of_trouble(const Trouble& trouble, bool is_urgent) {
   return event;
 }
 
+bool is_known_to_someone(FeatureContext& context, const Trouble& trouble) {
+  const std::string key = self_record_key(self_alert_key(trouble.code, trouble.about));
+  const auto record = view_record(context, key);
+  const auto own = own_facts_of(context, Home::of_service(kSelfService));
+  if (!record || !record->firing() || !own) return false;
+  return record->latest_answer() != nullptr ||
+         std::ranges::any_of(own->pages, [&](const incident::Page& page) {
+           return !page.sent.empty() && page.start.at >= record->end.at &&
+                  std::ranges::contains(page.alerts.first, alert_id(key),
+                                        &incident::PagedAlert::id);
+         });
+}
+
 bool is_closed_by_hand(const AlertRecord& record) {
   return !record.listings.empty() && record.state() == AlertState::kClosed;
 }
@@ -55,7 +69,8 @@ work::Prefixes SelfMonitor::follows() const {
   return {documents::kTrouble.prefix, documents::kSites.prefix};
 }
 
-bool SelfMonitor::changed(const work::Change&) {
+bool SelfMonitor::changed(const work::Change& change) {
+  if (change.key.starts_with(documents::kSites.prefix)) context_.recheck_health();
   review_soon();
   return true;
 }
@@ -112,9 +127,13 @@ void SelfMonitor::share_page(const std::string& key, Trouble& trouble) {
 std::map<std::string, Trouble> SelfMonitor::find_troubles() {
   PagingHealth health = paging_();
   why_withheld_ = health.is_blocked ? Withheld::kNoDelivery : Withheld::kNot;
-  // The other side has probably delivered what this peer could not.
-  if (!reached(returned_at_ + kSettlesAfterReturn))
-    std::erase_if(health.troubles, [](const Trouble& one) { return one.urgent_since.has_value(); });
+  // The other side has probably delivered what this peer could not, so an alert that has woken
+  // nobody yet ends before it does. One that somebody knows of ends only with its cause.
+  if (!reached(returned_at_ + kSettlesAfterReturn)) {
+    std::erase_if(health.troubles, [&](const Trouble& one) {
+      return one.urgent_since && !is_known_to_someone(context_, one);
+    });
+  }
   causes_.add_to(health.troubles, facts_);
   std::map<std::string, Trouble> troubles;
   for (Trouble& trouble : health.troubles) {

@@ -4,6 +4,7 @@
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/url.h"
 #include "slack/base/text/utf8.h"
 
 namespace slack::paging {

@@ -29,7 +29,8 @@ HttpCall pushover_call(const Outgoing& outgoing) {
   const std::chrono::seconds expires =
       notification.subjects.empty() ? kPushoverTestRepeatsFor : kPushoverRepeatsFor;
   const std::string callback = notification.callback(kAcknowledgePath);
-  const bool calls_back = repeats && !app.of<PagingSettings>().public_url.empty() &&
+  const bool calls_back = repeats && notification.can_acknowledge() &&
+                          !app.of<PagingSettings>().public_url.empty() &&
                           callback.size() <= kPushUrlCharsMax;
   return form_call(settings.url + "/1/messages.json",
                    {{"token", settings.secret},

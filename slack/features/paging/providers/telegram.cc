@@ -73,7 +73,7 @@ HttpCall telegram_message(const Outgoing& outgoing) {
                          {"text", cut_to_bytes(notification.title, kPushTitleBytesMax) + "\n\n" +
                                       cut_to_bytes(notification.text, kPushTextBytesMax) + links},
                          {"link_preview_options", {{"is_disabled", true}}}};
-  if (notification.is_notice()) message["disable_notification"] = true;
+  if (notification.is_notice() && !notification.is_urgent) message["disable_notification"] = true;
   // A press goes to the bot's one address. Only the link leads to a peer that is cut off.
   if (kIsRegistered && notification.can_acknowledge() && takes_updates(app) &&
       notification.peer.empty()) {

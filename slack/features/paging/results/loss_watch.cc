@@ -210,7 +210,6 @@ void LossWatch::add_failed_routes(alerts::Troubles& troubles, bool are_due) {
   OnCallSetup setup(context_);
   alerts::Trouble contacts{.code = "failing-contact",
                            .advice = "Correct or remove the contact, then send a test page."};
-  alerts::Trouble failing{.code = "failing-provider"};
   std::erase_if(failed_routes_, [&](const auto& entry) {
     const auto& [recipient, seen_at, is_final] = entry.second;
     const Provider& provider = *recipient.contact.provider;
@@ -225,16 +224,14 @@ void LossWatch::add_failed_routes(alerts::Troubles& troubles, bool are_due) {
     }
     const auto error = error_of_provider(context_, provider);
     if (!error) return true;
-    failing.members.emplace(provider.name);
+    alerts::Trouble& failing =
+        alerts::add_failing_provider(troubles, provider.name, seen_at + kProviderFailingAfter);
     failing.error = *error;
     failing.advice = crdt::concat(provider.failure_advice, ". A delivered page ends this alert.");
-    if (are_due) failing.due = std::min(failing.due, seen_at + kProviderFailingAfter);
     return false;
   });
   contacts.title = "Pages do not reach " + members_text(contacts);
-  failing.title = "Muster cannot send by " + members_text(failing);
   if (!contacts.members.empty()) troubles.push_back(std::move(contacts));
-  if (!failing.members.empty()) troubles.push_back(std::move(failing));
 }
 
 alerts::PagingHealth LossWatch::health() {
@@ -251,7 +248,7 @@ alerts::PagingHealth LossWatch::health() {
   alerts::PagingHealth health{.is_blocked = is_blocked(lost)};
   if (!lost.subjects.empty()) {
     alerts::Trouble& trouble =
-        health.troubles.emplace_back(alerts::Trouble{.code = "lost-pages",
+        health.troubles.emplace_back(alerts::Trouble{.code = alerts::kLostPagesCode,
                                                      .title = "Pages could not be delivered",
                                                      .due = lost.seen_at + kPageLostAfter,
                                                      .urgent_since = lost.latest,
@@ -267,7 +264,7 @@ alerts::PagingHealth LossWatch::health() {
     // An answer covers no alert that is lost later.
     trouble.members.insert(lost.subjects.begin(), lost.subjects.end());
   } else if (health.is_blocked) {
-    health.troubles.push_back({"lost-pages"});
+    health.troubles.push_back({alerts::kLostPagesCode});
   }
   if (!failed_routes_.empty()) add_failed_routes(health.troubles, health.troubles.empty());
   if (unrouted_.empty()) return health;

@@ -27,6 +27,7 @@ struct NoticeContent {
   std::string console_path{};       // Where to read more, such as "/alerts".
   std::vector<PageRef> renews{};    // If there are any, the link acknowledges these pages again.
   std::vector<Occasion> covers{};   // What a bundle tells. See WasTold.
+  bool is_urgent = false;           // Only for StrandedAlarm.
 };
 
 // Whether an earlier notice to the same contact has covered the occasion.

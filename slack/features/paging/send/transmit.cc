@@ -15,6 +15,7 @@
 #include "slack/domain/people/local_time.h"
 #include "slack/domain/people/people.h"
 #include "slack/domain/sites/addresses.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/features/paging/send/tickets.h"
@@ -157,9 +158,17 @@ std::string peer_for_links(const FeatureContext& context) {
 }
 
 // The second address is a site's, because the shared one may lead to the same machine as the first.
-void choose_addresses(FeatureContext& context, Notification& notification) {
-  const auto addresses = sites::addresses_for_links(context, public_base_url(context.settings()));
+void choose_addresses(FeatureContext& context, Notification& notification,
+                      const std::string& console_path = "") {
+  const std::string usual = public_base_url(context.settings());
+  const auto addresses = sites::addresses_for_links(context, usual);
   notification.base_url = addresses.front().url;
+  if (!console_path.empty()) {
+    const bool is_same = usual == sites::console_url(context.settings());
+    notification.incident_url =
+        (is_same ? notification.base_url : sites::working_console_url(context)) + "/ui/#" +
+        console_path;
+  }
   const auto second = std::ranges::find_if(addresses, [&](const sites::Address& one) {
     return !one.site.empty() && one.site != addresses.front().site;
   });
@@ -197,12 +206,11 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   if (ticket.pages.size() > 1)
     notification.first_token = issue_token(context, {ticket.user, {ticket.pages.front()}});
   notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
-  choose_addresses(context, notification);
+  choose_addresses(context, notification,
+                   pages.empty()              ? ""
+                   : ticket.pages.size() == 1 ? pages.front().console_path()
+                                              : console_path_of(pages.front().incident));
   if (!pages.empty()) {
-    notification.incident_url =
-        sites::working_console_url(context) + "/ui/#" +
-        (ticket.pages.size() == 1 ? pages.front().console_path()
-                                  : console_path_of(pages.front().incident));
     const ChannelId channel = content.channel();
     notification.installation = channel.installation;
     notification.channel = channel.channel;
@@ -272,12 +280,9 @@ void transmit_notice(FeatureContext& context, const std::string& id, const Recip
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   notification.peer = peer_for_links(context);
   notification.notice = kind;
-  notification.is_urgent = false;
+  notification.is_urgent = content.is_urgent;
   notification.markup = content.markup;
-  choose_addresses(context, notification);
-  if (!content.console_path.empty())
-    notification.incident_url =
-        sites::working_console_url(context) + "/ui/#" + content.console_path;
+  choose_addresses(context, notification, content.console_path);
   if (!content.renews.empty())
     notification.token = issue_token(context, {recipient.user, content.renews});
   users::NameCache names(context);

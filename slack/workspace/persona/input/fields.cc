@@ -8,12 +8,13 @@
 #include "crdt/base/result.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/base/text/url.h"
 #include "slack/base/text/utf8.h"
 
 namespace slack::persona {
 namespace {
 
-// Both take the host in lower case.
+// Takes the host in lower case.
 bool is_url_host(std::string_view host) {
   if (host.size() > 2 && host.starts_with('[') && host.ends_with(']')) {
     return host.find_first_not_of("0123456789abcdef:.", 1) == host.size() - 1;
@@ -21,17 +22,6 @@ bool is_url_host(std::string_view host) {
   return !host.empty() && std::all_of(host.begin(), host.end(), [](char c) {
     return is_lower(c) || is_digit(c) || c == '.' || c == '-' || c == '_';
   });
-}
-
-bool is_loopback_url_host(std::string_view host) {
-  if (host == "localhost" || host == "[::1]") return true;
-  for (int part = 0; part < 3; ++part) {
-    const std::size_t dot = host.rfind('.');
-    if (dot == std::string_view::npos) return false;
-    if (!crdt::parse_integer<std::uint8_t>(host.substr(dot + 1))) return false;
-    host = host.substr(0, dot);
-  }
-  return host == "127";
 }
 
 crdt::Result<void> check_url_authority(std::string_view authority, bool secure) {
@@ -45,7 +35,7 @@ crdt::Result<void> check_url_authority(std::string_view authority, bool secure) 
       crdt::parse_integer<std::uint16_t>(authority.substr(colon + 1)).value_or(0) == 0) {
     return crdt::Error("the URL has an invalid port");
   }
-  if (secure || is_loopback_url_host(host)) return {};
+  if (secure || is_loopback_host(host)) return {};
   return crdt::Error("the URL must start with https://, not http://");
 }
 

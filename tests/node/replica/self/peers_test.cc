@@ -107,6 +107,40 @@ TEST(SelfFindings, OfOnePeerAreOneAlertThatTheOthersLeaveAlone) {
   EXPECT_THAT(team.own(), ElementsAre("Muster cannot reach its peer c"));
 }
 
+TEST(SelfReadOnly, WakesTheOperatorEveryHourIfNoPeerCanWrite) {
+  for (const bool has_slack : {false, true}) {
+    OperatedShop team(has_slack ? R"({"people": {"olga": null, "U3": {"operator": true}}})" : "{}",
+                      has_slack);
+    const auto alarms = [&] {
+      return has_slack ? team.posts("read-only", "DU3").size() : team.told().size();
+    };
+    team.idle(10s);
+    leave_c_alone(team);
+    team.cluster.store(2).set_disk_full(true);
+    team.cluster.type(2, "add x");
+    team.idle(3min);
+    EXPECT_EQ(alarms(), 0);
+    team.idle(55min);
+    EXPECT_EQ(alarms(), 1);
+    team.idle(10min);
+    EXPECT_EQ(alarms(), 2);
+  }
+}
+
+TEST(SelfReadOnly, TriesAgainWhileTheProviderFails) {
+  OperatedShop team(kOlgaUsesNtfy);
+  team.idle(10s);
+  leave_c_alone(team);
+  team.cluster.store(2).set_disk_full(true);
+  team.cluster.type(2, "add x");
+  team.fail("ntfy", 503);
+  team.idle(7min);
+  EXPECT_THAT(team.told(), IsEmpty());
+  team.fault = {};
+  team.idle(3min);
+  EXPECT_THAT(team.told(), ElementsAre(HasSubstr("the disk of c is full")));
+}
+
 TEST(SelfUpgrade, WakesNobodyForEarlierTrouble) {
   OperatedShop team(R"({"people": {"U3": {"contacts": []}},
                         "services": {"shop": {"policy": "managers"}}})");
