@@ -158,7 +158,7 @@ test("an installation of 0.4.0 that follows the guide still pages", async (t) =>
   await sh(UP);
   await worksAs(IMAGE);
   assert.doesNotMatch(await sh("docker compose logs"), /muster: WARNING/);
-  assert.match(await sh("docker compose run --rm sign-in"), /https:\/\/m\.test\/ui\/#\/link/);
+  assert.match(await sh("docker compose run --rm sign-in"), /https:\/\/localhost\/ui\/#\/link/);
 });
 
 test("an installation of 0.4.0 whose files are just replaced keeps Slack and pages", async (t) => {

@@ -163,7 +163,7 @@ test("the chart's other values reach a pod and an Ingress", async () => {
   assert.equal(spec.containers[0].volumeMounts[0].mountPath, "/run/secrets/extra/oidc");
   assert.match(spec.initContainers[0].env[1].value, /"map_bytes": 68719476736\n/);
   assert.equal((await settings()).admin.public_url, "https://muster.localhost");
-  assert.match(await sh("kubectl get ingress muster"), /edge +muster\.example\.com/);
+  assert.match(await sh("kubectl get ingress muster"), /edge +muster\.localhost/);
   assert.match(await sh("kubectl get pvc store-muster-1"), /fast/);
   assert.deepEqual(await claimed(), ["ReadWriteOncePod"]);
 });

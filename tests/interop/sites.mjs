@@ -33,6 +33,7 @@ class Site {
     const home = at(name);
     mkdirSync(join(home, "muster"), { recursive: true, mode: 0o700 });
     this.file = join(home, "Caddyfile");
+    writeFileSync(this.file, "# As the package has it.\n");
     this.env = { ...TRUST, HOME: home, MUSTER_CONFIG: join(home, "muster/config.json") };
   }
 
@@ -62,9 +63,19 @@ class Site {
     await until(`the peer in ${this.name}`, isReady);
   }
 
-  // The file differs from the printed one only in its certificate authority.
+  // The machine's /etc/caddy is its home, and `systemctl` is a script there.
+  installProxyFile(systemctl = "true") {
+    const { HOME } = this.env;
+    writeFileSync(join(HOME, "systemctl"), `#!/bin/sh\n${systemctl}\n`, { mode: 0o755 });
+    const script = 'mount --bind "$HOME" /etc/caddy; PATH=$HOME:$PATH exec "$0" "$@"';
+    const muster = [process.env.MUSTER, ...fromGuide("proxy caddy")];
+    return this.#run("unshare", "--mount", "sh", "-ec", script, ...muster);
+  }
+
+  // The file differs from the installed one only in its certificate authority.
   async printProxyFile() {
-    const text = await this.muster(...fromGuide("proxy caddy"));
+    await this.installProxyFile();
+    const text = readFileSync(this.file, "utf8");
     writeFileSync(this.file, text.replace("\n{\n", "\n{\n\tacme_ca https://ca.test:14000/dir\n"));
   }
 

@@ -1,6 +1,7 @@
 // The cluster of the guide to three sites, with Caddy, Pebble and Alertmanager, loses each site and
 // each proxy. The commands for Muster come from the guide.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { SHARED, TRUST, buildNetwork, curl, fromGuide } from "./sites.mjs";
@@ -93,6 +94,16 @@ test("every site gets its certificate, and the peers watch all addresses", async
   await awaitHealth();
   await within(MINUTE / 2, "the end of the notes", async () =>
     !(await oslo.muster("doctor")).includes("-address"));
+});
+
+test("a failed installation leaves the proxy's file as it was", async () => {
+  const before = readFileSync(oslo.file, "utf8");
+  await assert.rejects(oslo.installProxyFile("false"), /has not loaded the new file/);
+  await oslo.peer.kill("SIGTERM");
+  await assert.rejects(oslo.installProxyFile());
+  await oslo.startPeer();
+  assert.equal(readFileSync(oslo.file, "utf8"), before);
+  assert.match(readFileSync(`${oslo.file}.original`, "utf8"), /As the package has it/);
 });
 
 const FAULTS = {

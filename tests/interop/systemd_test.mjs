@@ -162,8 +162,7 @@ test("Caddy publishes the peer, and the self-test reaches it there", async () =>
   // The machine has no network, so Caddy is already installed. Installing it would start it.
   await follow("apt install caddy");
   await machine.run("systemctl start caddy");
-  await follow("/etc/caddy/Caddyfile");
-  await follow("reload caddy");
+  await follow("proxy caddy");
   await machine.run(`cd /var/lib/caddy/.local/share/caddy
     until ls certificates/local/*/*.crt; do sleep 1; done
     cat pki/authorities/local/root.crt >>/etc/ssl/certs/ca-certificates.crt

@@ -7,7 +7,7 @@ namespace node::cli {
 
 inline constexpr const char* kPrintProxyFilesAgain =
     "The proxies' files name the peers. On each proxy's machine, print its file again with\n"
-    "muster proxy caddy or muster proxy haproxy, and reload it.\n";
+    "muster proxy caddy --install, or the same for haproxy.\n";
 
 void add_admins(CLI::App& app, Action& action);
 void add_init(CLI::App& app, Action& action);

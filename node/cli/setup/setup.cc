@@ -95,8 +95,8 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   const std::string sudo = commands.start.starts_with("sudo ") ? "sudo " : "";
   if (const std::string url = public_console_url(dir); !url.empty()) {
     step() << "Forward " << url << " to " << dir.setting("/admin/listen")
-           << ". This prints a file for Caddy:\n       " << sudo << "muster proxy caddy"
-           << commands.config << "\n";
+           << ". If Caddy is installed, this sets it up:\n       " << sudo
+           << "muster proxy caddy --install" << commands.config << "\n";
   }
   step() << "Open the console, which leads you to a first page. This link signs you in as an\n"
          << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
