@@ -56,6 +56,7 @@ crdt::Result<std::string> parse_site_url(std::string_view text) {
   const std::string typed(without_padding(text));
   const auto url = parse_base_url(typed.contains("://") ? typed : "https://" + typed);
   if (!url) return url.error();
+  if (url->host.contains(':')) return crdt::Error("a site needs a host name, not an IPv6 address");
   std::string address = slack::without_console_path(url->text);
   if (std::ranges::count(address, '/') > 2)
     return crdt::Error("a site needs a host name of its own, so its URL must not have a path");

@@ -110,6 +110,7 @@ class Loader {
   void load_place(slack::ValueReader site) {
     auto& place = config.replica.app.of<slack::sites::Place>();
     if (!place.site.empty() || !place.url.empty()) {
+      if (place.site.empty()) return site.fail("name", "is missing; site.url needs it");
       const auto name = parse_site_name(place.site);
       if (!name) return site.fail("name", name.error().message);
       place.site = *name;

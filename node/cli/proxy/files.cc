@@ -93,7 +93,7 @@ std::string haproxy_server_options(const ProxyLayout& layout, const ProxyServer&
   if (!has_other_sites(layout)) return "";
   // A retry reaches another site only once this site's peers are marked as down.
   if (server.is_local) return " observe layer4 error-limit 1 on-error mark-down";
-  std::string options = " backup non-stick init-addr libc,none inter 2s fastinter 1s downinter 1s";
+  std::string options = " backup non-stick init-addr libc,none inter 2s fastinter 2s downinter 2s";
   if (!is_https_url(server.url)) return options;
   const std::string host = host_in_url(server.url);
   return crdt::concat(options, " ssl verify required ca-file @system-ca sni str(", host,

@@ -5,6 +5,7 @@
 #include <boost/asio/ip/network_v6.hpp>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <ranges>
 #include <tuple>
 
 #include "crdt/base/bytes.h"
@@ -140,13 +141,18 @@ crdt::Result<ProxyLayout> lay_out_proxy(const nlohmann::json& sites,
                                         const std::vector<std::string>& private_networks) {
   std::vector<PlacedPeer> peers = placed_peers(sites);
   if (peers.empty()) return crdt::Error("the peer's response lists no peers");
+  const auto places = peers | std::views::transform(&PlacedPeer::place);
+  if (const std::string clash = slack::sites::clash_between({places.begin(), places.end()});
+      !clash.empty())
+    return crdt::Error(clash + "; correct site.url on one of them");
   const PlacedPeer own = peers.front();
   ProxyLayout layout{.own = own.name};
   add_served_urls(layout, sites, own.place);
   if (layout.urls.empty()) {
     return crdt::Error(
-        "there is no public address for this proxy to serve; run `muster settings set urls "
-        "console=https://HOST`, or set site.name and site.url in this peer's configuration");
+        "there is no public address for this proxy to serve; set site.name and site.url in this "
+        "peer's configuration, or run `muster settings set urls console=https://HOST` with a name "
+        "that no site has");
   }
   std::ranges::sort(peers, {},
                     [](const PlacedPeer& one) { return std::tie(one.place.site, one.name); });
@@ -160,6 +166,12 @@ crdt::Result<ProxyLayout> lay_out_proxy(const nlohmann::json& sites,
       layout.warnings.push_back(crdt::concat("The file leaves out the peer ", peer.name,
                                              ", because ", why_left_out(peer, own.place), "."));
       continue;
+    }
+    if (!private_networks.empty() && canonical_network(peer.place.host).empty()) {
+      layout.warnings.push_back(
+          crdt::concat("The file reaches the peer ", peer.name,
+                       " through its site's address. --private looks up no names, so add ",
+                       peer.place.host, " to it if that is private."));
     }
     const auto known = std::ranges::find(layout.servers, url->text, &ProxyServer::url);
     if (known != layout.servers.end()) {

@@ -105,7 +105,8 @@ void add_proxy(CLI::App& app, Action& action) {
     command
         ->add_option_function<std::vector<std::string>>(
             "--private", add_networks,
-            "Reach other sites' peers in this network without TLS, as in 10.0.0.0/8")
+            "Reach other sites' peers without TLS, in this network or at this host name, as in "
+            "10.0.0.0/8")
         ->delimiter(',');
     add_admin_options(*command, options->peer);
     command->footer(crdt::concat(

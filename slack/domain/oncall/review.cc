@@ -299,7 +299,8 @@ class OnCallReview {
     const auto ledger = peer_.document(provider.outbox_key());
     // The value is not shown, because a stored one can quote a token.
     if (ledger && ledger->winner(kUnregisteredPath) != nullptr &&
-        provider.registration != nullptr && provider.registration(peer_.settings)) {
+        provider.registration != nullptr &&
+        provider.registration(peer_.settings, public_base_url(peer_.settings))) {
       add(with_self_alert(
           SelfAlert::kByPaging,
           {"failing-provider",

@@ -1,9 +1,24 @@
 #include "slack/domain/sites/place.h"
 
+#include <algorithm>
+#include <map>
+
+#include "crdt/base/bytes.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/url.h"
 
 namespace slack::sites {
+
+std::string clash_between(const std::vector<Place>& places) {
+  std::map<std::string, std::string> sites;  // By URL.
+  for (const Place& place : places) {
+    const std::string& first = sites.try_emplace(place.url, place.site).first->second;
+    if (place.url.empty() || first == place.site) continue;
+    return crdt::concat("The sites ", std::min(first, place.site), " and ",
+                        std::max(first, place.site), " both have the address ", place.url);
+  }
+  return {};
+}
 
 const std::string& console_url(const AppSettings& settings) {
   const std::string& own = settings.of<Place>().url;

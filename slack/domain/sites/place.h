@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "slack/runtime/feature/settings.h"
 
@@ -25,6 +26,9 @@ struct Place {
   }
   bool operator==(const Place&) const = default;
 };
+
+// Returns a sentence without its period if two sites have one address, and otherwise "".
+[[nodiscard]] std::string clash_between(const std::vector<Place>& places);
 
 // Where browsers reach the console, for a link that must stay the same: the shared address, or
 // else that of this peer's site. A link that is used at once comes from addresses.h instead.

@@ -52,7 +52,10 @@ RouteResponse answer_probe(FeatureContext& context, const RouteRequest& request)
   const auto peers = published_peers(context);
   if (!peers) return error_response(503, "this peer is repairing its data");
   const auto from = peers->find(request.query.at("from"));
-  const std::string key = from == peers->end() ? context.draw_secret() : from->second.probe_key;
+  const std::string key = from != peers->end()
+                              ? from->second.probe_key
+                              : crdt::concat(peers->empty() ? "" : peers->begin()->second.probe_key,
+                                             request.query.at("from"));
   return {200,
           "text/plain",
           probe_answer(key, request.query.at("nonce")),
@@ -77,9 +80,12 @@ bool AddressWatch::review() {
   if (!peers) return true;
   const auto stored = peers->find(context_.peer_names().front());
   if (stored == peers->end() || stored->second.place != place_) {
-    // What the peer has reached from another place says nothing about this one.
-    const bool is_new = stored == peers->end();
-    publish(context_, {place_, is_new ? context_.draw_secret() : stored->second.probe_key});
+    Published own =
+        stored == peers->end() ? Published{.probe_key = context_.draw_secret()} : stored->second;
+    // What the peer has reached from another machine says nothing about this one.
+    if (own.place.host != place_.host) own.verdicts.clear();
+    own.place = place_;
+    publish(context_, own);
     review_at_ = context_.now().steady + kSecondProbePause;  // The others need the key.
     return true;
   }

@@ -73,6 +73,7 @@ TEST_F(ConfigTest, ASiteHasANameAndAnAddressWithoutAPath) {
   config_json["site"]["name"] = " Oslo ";
   EXPECT_THAT(refusal_of("/site/url", "https://oslo.test/muster"), HasSubstr("not have a path"));
   EXPECT_THAT(refusal_of("/site/url", "ftp://oslo.test"), HasSubstr("site.url"));
+  EXPECT_THAT(refusal_of("/site/url", "https://[fd00::3]"), HasSubstr("not an IPv6 address"));
   for (const char* url : {"oslo.test", "https://oslo.test/", " https://oslo.test/ui/ "}) {
     config_json["site"]["url"] = url;
     const auto config = load();

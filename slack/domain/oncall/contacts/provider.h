@@ -118,7 +118,8 @@ struct Provider {
   using Bind = std::function<RouteHandler(const Handler&)>;
   std::vector<Route> (*routes)(const Bind&) = nullptr;
   // Returns the request that tells the provider where these routes are, if it should be made.
-  std::optional<HttpCall> (*registration)(const AppSettings&) = nullptr;
+  std::optional<HttpCall> (*registration)(const AppSettings&,
+                                          const std::string& base_url) = nullptr;
 
   // Returns `section` or `alternative`, whichever is in use.
   [[nodiscard]] const ConfigSection* section_in(const AppSettings& app) const;

@@ -11,6 +11,7 @@
 #include "slack/base/text/charset.h"
 #include "slack/base/text/media_type.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/sites/place.h"
 #include "slack/features/alerts/formats/delivery.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/front/opsgenie.h"
@@ -27,6 +28,7 @@ namespace {
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
 constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
 constexpr std::size_t kRetryAfterSecondsMin = 5;
+constexpr std::chrono::seconds kCopiesArriveWithin{30};
 
 // Refuses what `muster apply` would refuse.
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
@@ -286,9 +288,23 @@ class DeliveryRequest {
                         ? read_sent_bytes(setup_.sources(), source_, request_.body, charset)
                         : read_sent_bytes(setup_.sources(), source_, in_query);
     for (SentItem& item : sent.items) {
-      if (!item.group && item.event.key.empty()) item.event.key = to_string(context_.unique_id());
+      if (!item.group && item.event.key.empty()) item.event.key = new_key(item);
     }
     return sent;
+  }
+
+  // Each report without a key is a new alert. A monitor sends a copy to every site, however, so
+  // there the same body within some seconds has the same key.
+  [[nodiscard]] std::string new_key(const SentItem& item) const {
+    if (context_.settings().of<sites::Place>().url.empty()) return to_string(context_.unique_id());
+    const auto key_at = [&](crdt::WallTime time) {
+      const auto minute = std::chrono::floor<std::chrono::minutes>(time).time_since_epoch();
+      return to_string(crdt::request_id_of({request_.body, std::to_string(minute.count())}));
+    };
+    const std::string earlier = key_at(context_.cluster_time() - kCopiesArriveWithin);
+    const auto record =
+        view_record(context_, key_state_key(event_actor(item.source), token_, earlier));
+    return record && record->firing() ? earlier : key_at(context_.cluster_time());
   }
 
   // PagerDuty's and Opsgenie's clients read their own keys.

@@ -16,7 +16,7 @@ class HeartbeatSender {
  public:
   explicit HeartbeatSender(FeatureContext& context) : context_(context) {}
 
-  // Sends nothing while this peer cannot take alerts, or no urgent page can be delivered.
+  // Sends nothing while this peer cannot take alerts, or while `is_withheld`. See Withheld.
   [[nodiscard]] std::optional<crdt::Instant> tick(bool is_withheld);
   // Why the latest beat has failed, or "".
   [[nodiscard]] const std::string& error() const { return error_; }

@@ -7,6 +7,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/domain/sites/addresses.h"
+#include "slack/domain/sites/published.h"
 
 namespace slack::alerts {
 namespace {
@@ -21,6 +22,15 @@ constexpr const char* kRepairAddress =
 
 std::vector<Address> watched_addresses(FeatureContext& context, const PeerFacts& facts) {
   return sites::public_addresses(context, facts, oncall::shared_urls(context.settings()));
+}
+
+std::vector<sites::Place> places_of_members(FeatureContext& context) {
+  std::vector<sites::Place> places;
+  const auto published = sites::published_peers(context);
+  for (const std::string& name : context.peer_names()) {
+    if (published && published->contains(name)) places.push_back(published->at(name).place);
+  }
+  return places;
 }
 
 bool has_no_working_address(const std::vector<Address>& all) {
@@ -44,6 +54,11 @@ Findings address_findings(FeatureContext& context) {
   Findings findings;
   if (facts.has_older_peer || context.settings().of<sites::Place>().admin_listen.empty())
     return findings;
+  if (const std::string clash = sites::clash_between(places_of_members(context)); !clash.empty()) {
+    findings.push_back(
+        {"doubled-address", clash,
+         "Correct site.url in the configuration of the peer that has the wrong one"});
+  }
   for (const Address& address : watched_addresses(context, facts)) {
     const std::string subject = address_subject(address);
     if (address.state == AddressState::kFails) {

@@ -43,19 +43,19 @@ HttpCall telegram_method(const ProviderSettings& settings, std::string_view meth
 }
 
 // Telegram posts only to HTTPS.
-bool takes_updates(const AppSettings& app) { return public_base_url(app).starts_with("https://"); }
+bool takes_updates(const std::string& base_url) { return base_url.starts_with("https://"); }
 
 // All peers derive the same one.
 std::string update_secret(const ProviderSettings& settings) {
   return to_base64url(hmac_sha256(settings.secret, "updates"));
 }
 
-std::optional<HttpCall> telegram_registration(const AppSettings& app) {
+std::optional<HttpCall> telegram_registration(const AppSettings& app, const std::string& base_url) {
   const ProviderSettings& settings = app.of<PagingSettings>().section(kTelegramSection);
-  if (settings.url.empty() || !takes_updates(app)) return std::nullopt;
+  if (settings.url.empty() || !takes_updates(base_url)) return std::nullopt;
   return telegram_method(
       settings, "setWebhook",
-      {{"url", public_base_url(app) + std::string(kTelegramUpdatePath)},
+      {{"url", base_url + std::string(kTelegramUpdatePath)},
        {"secret_token", update_secret(settings)},
        {"allowed_updates", nlohmann::json::array({"message", "callback_query"})}});
 }
@@ -75,7 +75,7 @@ HttpCall telegram_message(const Outgoing& outgoing) {
                          {"link_preview_options", {{"is_disabled", true}}}};
   if (notification.is_notice() && !notification.is_urgent) message["disable_notification"] = true;
   // A press goes to the bot's one address. Only the link leads to a peer that is cut off.
-  if (kIsRegistered && notification.can_acknowledge() && takes_updates(app) &&
+  if (kIsRegistered && notification.can_acknowledge() && takes_updates(notification.base_url) &&
       notification.peer.empty()) {
     message["reply_markup"]["inline_keyboard"][0][0] = {{"text", notification.action_label()},
                                                         {"callback_data", "ack"}};

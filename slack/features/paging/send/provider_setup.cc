@@ -1,9 +1,11 @@
 #include "slack/features/paging/send/provider_setup.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/contacts/secret_marks.h"
+#include "slack/domain/sites/addresses.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/runtime/feature/documents.h"
 
@@ -37,25 +39,41 @@ bool ProviderSetup::adopt_settings() {
   return true;
 }
 
-work::Prefixes ProviderSetup::follows() const { return {documents::kSecretMarks.prefix}; }
+// A provider has one address for answers. All peers choose the one that links use.
+void ProviderSetup::plan_registrations(bool has_new_settings) {
+  const std::string url = sites::addresses_for_links(context_, base_url_).front().url;
+  if (std::exchange(registered_url_, url) == url && !has_new_settings) return;
+  for (const Provider& provider : providers()) {
+    if (provider.registration == nullptr) continue;
+    Registration& registration = registrations_[&provider];
+    registration = {provider.registration(context_.settings(), url),
+                    {registration.attempts.running}};
+  }
+}
+
+work::Prefixes ProviderSetup::follows() const {
+  return {documents::kSecretMarks.prefix, documents::kSites.prefix};
+}
 
 // A peer without providers says so once another has published its own.
-bool ProviderSetup::changed(const work::Change&) {
-  marks_due_at_ = marks_due_at_.value_or(context_.now().steady);
+bool ProviderSetup::changed(const work::Change& change) {
+  if (change.key.starts_with(documents::kSites.prefix)) {
+    have_sites_changed_ = true;
+  } else {
+    marks_due_at_ = marks_due_at_.value_or(context_.now().steady);
+  }
   return true;
 }
 
 std::optional<crdt::Instant> ProviderSetup::tick() {
   const crdt::Instant now = context_.now().steady;
-  if (adopt_settings()) {
+  const bool has_new_settings = adopt_settings();
+  if (has_new_settings) {
     outboxes_.settings_changed();
     marks_due_at_ = now;
-    for (const Provider& provider : providers()) {
-      if (provider.registration == nullptr) continue;
-      Registration& registration = registrations_[&provider];
-      registration = {provider.registration(context_.settings()), {registration.attempts.running}};
-    }
   }
+  if (std::exchange(have_sites_changed_, false) || has_new_settings)
+    plan_registrations(has_new_settings);
   if (marks_due_at_ && *marks_due_at_ <= now) {
     marks_due_at_.reset();
     if (publish_secret_marks(context_)) marks_due_at_ = now + kSecretMarksEvery;

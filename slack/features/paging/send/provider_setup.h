@@ -32,6 +32,7 @@ class ProviderSetup final : public work::Worker {
   };
 
   [[nodiscard]] bool adopt_settings();
+  void plan_registrations(bool has_new_settings);
   [[nodiscard]] std::optional<crdt::Instant> keep_registered(const Provider& provider,
                                                              Registration& registration);
 
@@ -39,6 +40,8 @@ class ProviderSetup final : public work::Worker {
   Outboxes& outboxes_;
   std::optional<PagingSettings> paging_;
   std::string base_url_;
+  std::string registered_url_;
+  bool have_sites_changed_ = false;
   std::string oidc_secret_;
   std::optional<crdt::Instant> marks_due_at_;
   std::map<const Provider*, Registration> registrations_;

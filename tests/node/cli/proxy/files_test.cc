@@ -97,6 +97,20 @@ TEST(ProxyFiles, WithoutSitesItServesTheSharedAddress) {
   EXPECT_THAT(file, testing::Not(HasSubstr("X-Muster-Via")));
 }
 
+TEST(ProxyFiles, TwoSitesWithOneAddressAreRefused) {
+  json pasted = peer("two", "b", "10.2.0.1");
+  pasted["site"] = "c";
+  EXPECT_THAT(layout_of({pasted, peer("one", "b", "10.1.0.1")}).error().message,
+              HasSubstr("sites b and c both have the address https://b.muster.test"));
+}
+
+TEST(ProxyFiles, APrivatePeerWithAHostNameMustBeNamed) {
+  const std::vector peers{peer("one", "a", "10.1.0.1"), peer("two", "b", "b.lan", "0.0.0.0")};
+  EXPECT_THAT(layout_of(peers, {}, {"10.0.0.0/8"})->warnings, ElementsAre(HasSubstr("add b.lan")));
+  EXPECT_THAT(targets_in(layout_of(peers, {}, {"b.lan"}).value()),
+              ElementsAre("127.0.0.1:8081", "b.lan:8081"));
+}
+
 TEST(ProxyFiles, AMistypedNetworkIsRefused) {
   for (const char* text : {"", "10.0.0.0/33", "10.0.0", "10.0.0.0/8 x", "a b"})
     EXPECT_FALSE(node::cli::parse_private_network(text)) << text;

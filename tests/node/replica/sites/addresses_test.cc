@@ -205,6 +205,74 @@ TEST(SiteAddresses, ARenamedAddressIsForgotten) {
   EXPECT_THAT(team.own(), IsEmpty());
 }
 
+TEST(SiteAddresses, AChangedListenerThatBreaksTheProxyIsNoticed) {
+  SitedShop team;
+  team.idle(30s);
+  for (std::size_t peer = 0; peer < 3; ++peer) {
+    team.configure(peer, [](slack::AppSettings& app) {
+      app.of<slack::sites::Place>().admin_listen = "127.0.0.1:9081";
+    });
+  }
+  team.is_proxy_down.fill(true);
+  team.idle(30s);
+  EXPECT_THAT(team.states(), ElementsAre("fails", "fails", "fails"));
+}
+
+TEST(SiteAddresses, OneThatTwoSitesHaveIsAFinding) {
+  SitedShop team;
+  team.configure(
+      2, [](slack::AppSettings& app) { app.of<slack::sites::Place>().url = SitedShop::url_of(1); });
+  team.idle(30s);
+  EXPECT_THAT(team.findings(), ElementsAre("!doubled-address"));
+}
+
+TEST(SiteAddresses, AProbeDoesNotTellWhetherAPeerHasAName) {
+  SitedShop team;
+  team.idle(20s);
+  for (const std::string name : {"a", "nobody"}) {
+    const std::string target = "/paging/probe?nonce=1&from=" + name;
+    EXPECT_EQ(team.open("GET", target, 0).body, team.open("GET", target, 1).body) << name;
+  }
+}
+
+TEST(SiteAddresses, TelegramIsToldOneThatWorks) {
+  SitedShop team;
+  for (std::size_t peer = 0; peer < 3; ++peer) {
+    team.configure(peer, [](slack::AppSettings& app) {
+      app.of<slack::oncall::PagingSettings>().providers["telegram"] = {
+          .url = "https://telegram.test", .secret = "7:bot-token"};
+    });
+  }
+  const auto registered = [&] { return team.last("registration").fields.value("url", ""); };
+  team.idle(40s);
+  EXPECT_THAT(registered(), testing::StartsWith(SitedShop::url_of(0)));
+  team.is_proxy_down.at(0) = true;
+  team.idle(30s);
+  EXPECT_THAT(registered(), testing::StartsWith(SitedShop::url_of(1)));
+}
+
+TEST(SiteCopies, WithoutAKeyAreOneAlertInAnyMinute) {
+  SitedShop team;
+  team.idle(20s);
+  const std::vector<std::pair<std::string, json>> reports{
+      {"/v2/enqueue", {{"event_action", "trigger"}, {"payload", {{"summary", "Disk"}}}}},
+      {"/v2/alerts", {{"message", "Queue"}}}};
+  for (std::size_t round = 1; round <= 4; ++round) {
+    for (std::size_t site = 0; site < 3; ++site) {
+      for (const auto& [path, body] : reports) {
+        team.through(site, {.method = "POST",
+                            .target = path,
+                            .content_type = "application/json",
+                            .authorization = team.token,
+                            .body = body.dump()});
+      }
+      team.idle(10s);
+    }
+    EXPECT_THAT(team.read("/alerts?state=firing")["alerts"], SizeIs(2 * round));
+    team.idle(106s);  // Each round begins at another second of the minute.
+  }
+}
+
 TEST(SiteCopies, AReportThatReachesEverySiteAtOncePagesOnce) {
   const json group = json::parse(R"({"groupKey": "g", "alerts": [{
       "startsAt": "2026-09-21T14:00:00Z",
