@@ -35,7 +35,8 @@ crdt::Result<ProxyLayout> layout_of(const std::vector<json>& peers,
                                     const std::vector<std::string>& networks = {}) {
   json addresses = json::array();
   for (const json& one : peers) {
-    if (one["url"] != "") addresses.push_back({{"url", one["url"]}, {"site", one["site"]}});
+    if (!one.value("url", "").empty())
+      addresses.push_back({{"url", one["url"]}, {"site", one["site"]}});
   }
   return node::cli::lay_out_proxy(
       {{"peers", peers}, {"addresses", addresses}, {"configured_urls", shared}}, networks);
