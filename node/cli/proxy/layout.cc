@@ -13,6 +13,7 @@
 #include "node/net/host_port.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/base/text/url.h"
 #include "slack/domain/sites/place.h"
 
