@@ -175,8 +175,9 @@ muster_embed(proxy_templates node/cli/proxy caddy=${proxy}/Caddyfile.in
 
 muster_embed(vendor_fields node/migrate/fields)
 
-# Renders Slack's messages for a terminal, in the command line, the demo and the simulator.
-file(GLOB text_sources node/cli/common/blocks_text.cc node/cli/common/mrkdwn_text.cc)
+# Renders messages and progress for a terminal, in the command line, the demo and the simulator.
+file(GLOB text_sources node/cli/common/blocks_text.cc node/cli/common/mrkdwn_text.cc
+                       node/cli/common/progress.cc)
 muster_library(terminal_text "${text_sources}" lmdb_store)
 
 muster_sources(node_sources node)
@@ -226,15 +227,13 @@ target_link_libraries(muster-bench PRIVATE benchmarks)
 use_jemalloc(muster-bench)
 add_dependencies(muster-bench muster)
 
-# Separate libraries for the tests: linking the simulator would replace parts of libsodium.
+# A separate library for the tests: linking the simulator would replace parts of libsodium.
 muster_library(link_tap simulation/cluster/link_tap.cc gossip)
-muster_library(fake_providers simulation/providers/fake_providers.cc slack)
 
 muster_sources(simulation_sources simulation)
 muster_sources(maelstrom_sources simulation/maelstrom)
 list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cluster/link_tap.cc
-                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/providers/fake_providers.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
 # Runs a plan's commands and faults, without the features' workloads. The quick tests need only this.
 set(simulation_core_sources ${simulation_sources})
@@ -243,11 +242,11 @@ set(files "paging/arrivals|run/(run|run_settings|traffic|faulty_peers|violation|
 list(FILTER simulation_core_sources INCLUDE REGEX "/simulation/((${folders})/[^/]+|${files})\\.cc$")
 list(REMOVE_ITEM simulation_sources ${simulation_core_sources})
 muster_library(simulation_core "${simulation_core_sources}" replica lmdb_store link_tap fake_slack)
-muster_library(simulation "${simulation_sources}" simulation_core fake_providers interpreter)
+muster_library(simulation "${simulation_sources}" simulation_core interpreter CLI11::CLI11)
 include(simulation/report/page/files.cmake)
 
 add_executable(muster-sim simulation/cli/main.cc)
-target_link_libraries(muster-sim PRIVATE simulation CLI11::CLI11)
+target_link_libraries(muster-sim PRIVATE simulation)
 use_jemalloc(muster-sim)
 include(simulation/cli/commit.cmake)
 

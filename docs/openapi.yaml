@@ -1041,6 +1041,21 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Monitors'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /rehearsal:
+    post:
+      operationId: rehearse
+      summary: Rehearse who would be woken if a site or a provider failed
+      description: >-
+        The response is a stream of server-sent events. Each `progress` has `done` and `total`. The
+        last is `result`, or `error`. Closing the connection ends the rehearsal. It fails with 409
+        while this peer runs another one.
+      x-roles: [operator]
+      responses:
+        '200':
+          description: The events. The schema is that of the data of `result`.
+          content: {text/event-stream: {schema: {$ref: '#/components/schemas/Rehearsal'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /selftest:
     get:
       operationId: getSelftest
@@ -3275,6 +3290,47 @@ components:
         configured: {type: boolean}
         read_at: {type: [string, 'null'], format: date-time}
         error: {type: [string, 'null']}
+    Rehearsal:
+      type: object
+      required: [passed, summary, findings, grid, notes]
+      properties:
+        passed: {type: boolean, description: False if someone would not be woken.}
+        summary: {type: string}
+        findings:
+          type: array
+          items:
+            type: object
+            required: [number, kind, level, text, services, failed, scenario]
+            properties:
+              number: {type: integer}
+              kind: {enum: [nobody, missed, late, muted, gap, away, alone]}
+              level: {enum: [failure, warning]}
+              text: {type: string}
+              services: {type: array, items: {type: string}}
+              failed: {type: array, items: {type: string}, description: The sites and providers that were lost.}
+              scenario: {type: string}
+        grid:
+          type: object
+          required: [columns, rows]
+          properties:
+            columns: {type: array, items: {type: string}}
+            rows:
+              type: array
+              items:
+                type: object
+                required: [service, cells]
+                properties:
+                  service: {type: string}
+                  cells:
+                    type: array
+                    items:
+                      type: object
+                      required: [level, text, note]
+                      properties:
+                        level: {enum: [ok, warning, failure]}
+                        text: {type: string, description: 'The longest time to the first ring, or "nobody".'}
+                        note: {type: string}
+        notes: {type: array, items: {type: string}}
     Selftest:
       type: object
       required: [plan, run]

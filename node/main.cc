@@ -49,7 +49,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
                        add_doctor, add_selftest});
   group("Run a cluster", {add_invite, add_peers, add_proxy, add_keys, add_settings, add_admins,
                           add_sign_ins, add_config, add_forget, add_audit});
-  group("Set up alerts and paging", {add_apply, add_providers, add_migrate});
+  group("Set up alerts and paging", {add_apply, add_providers, add_rehearse, add_migrate});
   group("Be on call",
         {add_on_call, add_away, add_overrides, add_page, add_alerts, add_maintenance});
   group("Work with incidents", {add_ir, add_status_page, add_models, add_replay, add_events});
@@ -74,7 +74,7 @@ void define_muster(CLI::App& app, node::cli::Action& action) {
 // The release archive has its own C library, which must not load the system's character sets.
 void use_bundled_character_sets() {
   std::error_code ignored;
-  const auto folder = node::cli::running_program().parent_path().parent_path() / "lib/gconv";
+  const auto folder = node::running_program().parent_path().parent_path() / "lib/gconv";
   if (folder.is_absolute() && std::filesystem::exists(folder / "gconv-modules", ignored))
     ::setenv("GCONV_PATH", folder.c_str(), 0);
 }

@@ -85,16 +85,16 @@ set(api_suites "Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusA
 string(APPEND api_suites "|Declaring|FollowUps|IncidentLabels|Playbooks|Absences|DutyLists")
 set(node_traffic MUSTER_API_LOG "^(${api_suites}|References|ClusterProviders|ChangePreview|Renaming)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack|Declaring|FollowUps)")
-muster_tests(node_test node FILES ${node_files} LINK demo fake_providers LABELS quick fast FAST
+muster_tests(node_test node FILES ${node_files} LINK demo LABELS quick fast FAST
              RECORD ${node_traffic})
 add_dependencies(node_test muster)  # The picture worker, and `muster migrate`.
-muster_tests(node_slow_test node FILES ${node_files} LINK demo fake_providers LABELS rest SLOW)
+muster_tests(node_slow_test node FILES ${node_files} LINK demo LABELS rest SLOW)
 add_dependencies(node_slow_test muster)
 muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
 
 # It replaces operator new to count allocations, so it is a program of its own.
 muster_sources(work_files work)
-muster_tests(work_test work FILES ${work_files} LINK fake_providers LABELS rest)
+muster_tests(work_test work FILES ${work_files} LINK fake_slack LABELS rest)
 
 muster_tests(simulation_smoke_test simulation FILES ${simulation_smoke_files} LINK simulation_core
              LABELS quick)
@@ -132,6 +132,8 @@ muster_test(deploy.aws LABEL interop NEEDS muster-demo PROPERTIES COST 100
             COMMAND ${here}/node/deploy/aws/run.sh ${out}/aws_tools ${muster})
 # Real senders, mail servers, an SMS gateway, an identity provider, a tracker, Kubernetes' API
 # server and a generator of API clients.
+muster_test(interop.rehearsal LABEL interop NEEDS whole_demo
+            COMMAND ${here}/interop/run.sh rehearsal ${muster})
 foreach(name zabbix senders mail monitors kannel glewlwyd gitea kubernetes openapi)
   muster_test(interop.${name} LABEL interop NEEDS muster
               COMMAND ${here}/interop/run.sh ${name} ${muster})
@@ -189,11 +191,13 @@ foreach(name story markup oidc setup editing review status paging outage alerts 
               COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()
 
-# The demo's page also runs the simulator.
+# The demo's page and a rehearsal also run the simulator.
 add_custom_target(whole_demo)
 add_dependencies(whole_demo muster-demo muster-sim)
-muster_test(browser.demo LABEL rest NEEDS whole_demo PROPERTIES COST 500 ${busy}
-            COMMAND ${here}/browser/run.sh demo_test ${muster})
+foreach(name demo rehearsal)
+  muster_test(browser.${name} LABEL rest NEEDS whole_demo PROPERTIES COST 500 ${busy}
+              COMMAND ${here}/browser/run.sh ${name}_test ${muster})
+endforeach()
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)

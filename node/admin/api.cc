@@ -18,6 +18,7 @@
 #include "node/admin/incident_events.h"
 #include "node/admin/operator_keys.h"
 #include "node/admin/peers.h"
+#include "node/admin/rehearsal.h"
 #include "node/admin/shared_settings.h"
 #include "node/core/body_limit.h"
 #include "node/state/metrics.h"
@@ -254,6 +255,10 @@ std::span<const slack::Route> admin_routes() {
        on_node(serve_peers_remove), slack::QueryNames({"timeout"})},
       {"POST", "/peers/withdraw", Access::kOperator, "Withdraw an invitation: {withdrawal}",
        on_node(serve_peers_withdraw)},
+      {"POST", "/rehearsal-copy", Access::kOperator,
+       "Read what a rehearsal needs, with an optional file on top; ?prune=true",
+       on_node(serve_rehearsal_copy, BodyFormat::kRaw), slack::QueryNames({"prune"}),
+       kApplyFileBytesMax},
       {"GET", "/status", Access::kReader, "Show the state of this peer and its links",
        on_node(serve_status)},
       {"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",

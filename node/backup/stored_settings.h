@@ -16,4 +16,9 @@ struct SettingsInBackup {
 // Verifies the whole file, and keeps only the settings in memory.
 [[nodiscard]] crdt::Result<SettingsInBackup> read_settings_in_backup(const NamedFile& file);
 
+// Returns the text of a rehearsal's copy for the weeks from `now`. See node/admin/rehearsal.h.
+[[nodiscard]] crdt::Result<std::string> rehearsal_copy_of_backup(const NamedFile& file,
+                                                                 nlohmann::json on_top, bool prune,
+                                                                 crdt::WallTime now);
+
 }  // namespace node

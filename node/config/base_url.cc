@@ -9,6 +9,7 @@
 #include "node/os/text_file.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/console_path.h"
+#include "slack/base/text/url.h"
 
 namespace node {
 
@@ -38,8 +39,7 @@ crdt::Result<BaseUrl> parse_base_url(std::string_view text) {
   in_addr address{};
   const bool ipv4 = ::inet_pton(AF_INET, url.host.c_str(), &address) == 1;
   url.numeric = ipv4 || url.host.starts_with('[');
-  url.secure = scheme == "https" || url.host == "localhost" || url.host == "[::1]" ||
-               (ipv4 && url.host.starts_with("127."));
+  url.secure = scheme == "https" || slack::is_loopback_host(url.host);
   const std::string port = part(CURLUPART_PORT);
   url.text = scheme + "://" + url.host + (port.empty() ? "" : ":") + port + part(CURLUPART_PATH);
   while (url.text.ends_with('/')) url.text.pop_back();

@@ -31,6 +31,8 @@ struct HttpReply {
   crdt::Bytes body;
   bool streamed = false;
   std::vector<std::pair<std::string, std::string>> headers{};  // In addition to the standard ones.
+  // The body is a copy of the cluster. A server rehearses it, and streams the result in its place.
+  bool is_to_rehearse = false;
 
   bool operator==(const HttpReply&) const = default;
 };

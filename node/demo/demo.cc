@@ -77,10 +77,11 @@ crdt::Result<nlohmann::json> read_own_settings(const std::string& path) {
 // Points the peers at the fake Slack's OAuth and at the phone, and adds the user's own settings.
 crdt::Result<void> configure_peers(LocalCluster& cluster, const DemoPhone& phone,
                                    const nlohmann::json& own) {
-  auto settings =
-      write_oauth_settings(cluster.folder(), "http://" + loopback_address(cluster[1].slack_port()));
+  const std::string public_url = "http://" + loopback_address(cluster[1].slack_port());
+  auto settings = write_oauth_settings(cluster.folder(), public_url);
   if (!settings) return settings.error();
-  (*settings)["paging"]["ntfy"]["url"] = phone.url();
+  (*settings)["paging"] = {{"public_url", public_url},
+                           {"ntfy", fake_provider_form("ntfy", phone.url(), phone.mail_url())}};
   (*settings)["drain_ms"] = 0;
   settings->merge_patch(own);
   return cluster.options().membership == LocalCluster::kListed ? enable_oauth(cluster, *settings)
@@ -110,7 +111,7 @@ class DemoRun {
       std::string_view rest = text;
       take_try(rest);
       const auto line = parse_demo_line(rest, {});
-      if (line && is_line<AddPeerLine, RemovePeerLine>(*line)) declared_ = kDemoPeers;
+      if (line && changes_roster(*line)) declared_ = kDemoPeers;
       if (line && is_line<PeersLine>(*line)) declared_ = std::get<PeersLine>(*line).count;
     }
   }
@@ -175,8 +176,11 @@ class DemoRun {
       const auto url = page.emplace(world).listen();
       if (!url) return failed(url.error(), kUnusable);
       std::cout << "Open the demo in a browser: " << *url << std::endl;
-      input_.while_waiting([&page] { page->serve(); });
     }
+    input_.while_waiting([&] {
+      if (page) page->serve();
+      world.backend.run_routine();
+    });
     if (!is_script_) {
       std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
                    "For personas, try 1> /persona   then   2> status :palm_tree:\n";

@@ -54,17 +54,6 @@ bool is_events_api_request(const Event& event) {
          slack::is_slack_path(request->target);
 }
 
-// Keeps the effects that are safe without a commit: replies, log lines and the closing of links.
-// Drops everything that would reach peers or outside services.
-Effects answers_of(Effects effects) {
-  effects.sends.clear();
-  effects.dials.clear();
-  effects.calls.clear();
-  effects.pictures.clear();
-  effects.posts.clear();
-  return effects;
-}
-
 }  // namespace
 
 Driver::Driver(Store& store, Performer& performer, ReplicaConfig config,
@@ -164,7 +153,7 @@ void Driver::run_batch(const crdt::Now& now) {
   } else if (const auto committed = store_.commit(); !committed) {
     if (crdt::injected(crdt::Bug::kAnswerOfFailedCommit)) {
       batch_.clear();
-      performer_.perform(answers_of(std::move(effects)));
+      performer_.perform({.replies = std::move(effects.replies)});
     }
     recover(now, committed.error());
     return;
@@ -390,7 +379,8 @@ void Driver::answer_read_only(const crdt::Now& now) {
   const bool reliable = effects && reads_are_reliable();
   store_.abort();
   if (!reliable) return discard_unreliable_batch(now);
-  performer_.perform(answers_of(*std::move(effects)));
+  note_open_requests(*effects);
+  performer_.perform(*std::move(effects));
   batch_.clear();
 }
 

@@ -8,9 +8,9 @@
 
 #include "node/core/effects.h"
 #include "node/net/web_client.h"
-#include "node/picture/memory_file.h"
 #include "node/picture/options.h"
 #include "node/picture/route.h"
+#include "node/process/memory_file.h"
 
 namespace node {
 

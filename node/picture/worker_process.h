@@ -10,8 +10,8 @@
 #include <string>
 
 #include "node/net/tcp.h"
-#include "node/picture/memory_file.h"
 #include "node/process/child_process.h"
+#include "node/process/memory_file.h"
 #include "slack/workspace/feature/picture.h"
 
 namespace node {

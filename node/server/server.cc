@@ -243,6 +243,7 @@ void Server::measure_for_checks() {
 }
 
 bool Server::submit(Event event) {
+  if (const auto* gone = std::get_if<HttpGone>(&event)) rehearsal_.cancel(gone->exchange);
   const auto* request = std::get_if<HttpRequest>(&event);
   // Measuring costs more than storing an alert, and no answer to a sender shows the result. A proxy
   // may ask for /healthz before each request.
@@ -324,6 +325,7 @@ Uuid Server::next_uuid() {
 void Server::perform(Effects&& effects) {
   if (effects.granted) granted_ = *std::move(effects.granted);
   for (HttpReply& reply : effects.replies) {
+    if (reply.is_to_rehearse) reply = rehearsal_.start(reply);
     if (settings_feed_.reply(reply) || (socket_mode_ && socket_mode_->reply(reply))) continue;
     if (!slack_->reply(reply) && !admin_->reply(reply) && status_) status_->reply(reply);
   }

@@ -31,6 +31,7 @@
 #include "node/server/local_store.h"
 #include "node/server/outbound.h"
 #include "node/server/peer_transport.h"
+#include "node/server/rehearsal_stream.h"
 #include "node/server/settings_feed.h"
 #include "node/socket/client.h"
 #include "node/telemetry/loop_monitor.h"
@@ -117,6 +118,7 @@ class Server final : private Performer, private Intake {
   std::vector<HttpServer*> http_servers_;  // Those three.
   std::unique_ptr<PeerTransport> peers_;
   std::unique_ptr<OutboundServices> outbound_;
+  RehearsalStream rehearsal_{io_, [this](const StreamPart& part) { return admin_->part(part); }};
   std::unique_ptr<SocketModeClient> socket_mode_;      // Null until it has a token.
   std::optional<RollbackDetector> rollback_detector_;  // Created with the driver.
   std::unique_ptr<Driver> driver_;

@@ -6,6 +6,7 @@
 #include "node/admin/apply_plan.h"
 #include "node/admin/feature_checks.h"
 #include "node/admin/grants.h"
+#include "node/admin/rehearsal.h"
 #include "node/admin/service_tokens.h"
 #include "node/admin/shared_settings.h"
 #include "node/findings/cluster.h"
@@ -106,6 +107,9 @@ std::span<const slack::Route> web_routes() {
        slack::QueryNames({"dry_run", "prune", "strict", "user", "file", "message", "if_version",
                           "wait", "timeout"}),
        kConsoleApplyBytesMax},
+      {"POST", "/api/v1/rehearsal", Access::kOperator,
+       "Rehearse who would be woken, and stream the progress and the result",
+       on_node(serve_rehearsal)},
       {"GET", "/api/v1/providers", Access::kOperator, "List the paging providers",
        on_node(serve_providers)},
       {"PATCH", "/api/v1/providers/{}", Access::kOperator,

@@ -8,8 +8,10 @@
 #include <fstream>
 #include <iterator>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "simulation/long_run/story/story.h"
 #include "simulation/plan/injected_bugs.h"
 #include "simulation/plan/paging.h"
 
@@ -45,7 +47,7 @@ const std::vector<Conflict>& conflicts() {
         "--faults",    "--store",       "--members",      "--webhooks", "--personas",
         "--incidents", "--models",      "--alerts",       "--pages",    "--status-updates"},
        "the saved plans are run"},
-      {"--story", {"--days", "--seed", "--seeds"}, "the story sets it"},
+      {"--story", {"--days", "--nodes", "--seed", "--seeds"}, "the story sets it"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan sets it"},
       {"--status-updates", {"--replay"}, "the plan sets it"},
@@ -79,19 +81,12 @@ const std::vector<Conflict>& conflicts() {
   return kConflicts;
 }
 
-// Does not leave an empty file behind.
-bool can_write(const std::string& path) {
-  std::error_code ignored;
-  const bool was_there = std::filesystem::exists(path, ignored);
-  if (!std::ofstream(path, std::ios::app).good()) return false;
-  if (!was_there) std::filesystem::remove(path, ignored);
-  return true;
-}
-
 std::optional<std::string> validate_long_run(const Arguments& arguments) {
   static const std::set<std::string> kOwn{"--days", "--story", "--only", "--except"};
-  static const std::set<std::string> kShared{"--seed", "--seeds",  "--jobs",
-                                             "--plan", "--shrink", "--inject"};
+  static const std::set<std::string> kShared{"--seed",   "--seeds",  "--jobs", "--plan",
+                                             "--shrink", "--inject", "--nodes"};
+  if (arguments.is_long() && std::cmp_greater(arguments.nodes, long_run::kStoryPeersMax))
+    return "the long simulation has at most " + std::to_string(long_run::kStoryPeersMax) + " nodes";
   for (const std::string& option : arguments.named) {
     if (!arguments.is_long() && kOwn.contains(option)) return option + " needs --days or --story";
     if (arguments.is_long() && !kOwn.contains(option) && !kShared.contains(option))
@@ -127,6 +122,14 @@ std::optional<std::string> validate_pairs_run(const Arguments& arguments) {
 }
 
 }  // namespace
+
+bool can_write(const std::string& path) {
+  std::error_code ignored;
+  const bool was_there = std::filesystem::exists(path, ignored);
+  if (!std::ofstream(path, std::ios::app).good()) return false;
+  if (!was_there) std::filesystem::remove(path, ignored);
+  return true;
+}
 
 crdt::Result<std::string> read_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);

@@ -1,6 +1,6 @@
 // The command line of muster-sim, its validation, and the run that it selects.
 //
-// simulation/cli/main.cc fills in the struct. Conflicting options and unwritable output files are
+// simulation/cli/options.cc fills in the struct. Conflicting options and unwritable output files are
 // reported before any run starts.
 #pragma once
 
@@ -76,6 +76,8 @@ struct Arguments {
 [[nodiscard]] std::optional<std::string> validate_arguments(const Arguments& arguments);
 
 [[nodiscard]] crdt::Result<std::string> read_file(const std::string& path);
+// Does not leave an empty file behind.
+[[nodiscard]] bool can_write(const std::string& path);
 
 [[nodiscard]] crdt::Result<WorkerRequest> request_of(const Arguments& arguments);
 

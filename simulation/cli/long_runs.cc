@@ -25,8 +25,12 @@ namespace {
 using long_run::Promise;
 using PromiseSet = std::set<Promise>;
 
-crdt::Result<long_run::Outcome> run_long_seed(std::uint64_t seed, std::uint64_t days) {
-  return run_story(long_run::draw_story(seed, std::chrono::days(days)), {.habits = seed});
+crdt::Result<long_run::Outcome> run_long_seed(std::uint64_t seed, std::uint64_t days, int peers) {
+  return run_story(long_run::draw_story(seed, std::chrono::days(days), peers), {.habits = seed});
+}
+
+int peers_in(const Arguments& arguments) {
+  return arguments.named.contains("--nodes") ? static_cast<int>(arguments.nodes) : 1;
 }
 
 crdt::Result<PromiseSet> chosen_promises(const Arguments& arguments) {
@@ -49,7 +53,8 @@ crdt::Result<PromiseSet> chosen_promises(const Arguments& arguments) {
 }
 
 crdt::Result<long_run::Outcome> run_chosen_story(const Arguments& arguments) {
-  if (arguments.story.empty()) return run_long_seed(arguments.seed, arguments.days);
+  if (arguments.story.empty())
+    return run_long_seed(arguments.seed, arguments.days, peers_in(arguments));
   const auto text = read_file(arguments.story);
   if (!text) return text.error();
   const auto story = long_run::parse_story(*text);
@@ -121,6 +126,7 @@ class LongTally {
                 << slack::comma_list(found.seeds) << (count > kSeedsNamed ? ", ...)" : ")")
                 << "\n  Promise: " << info.text << "\n  Found:   " << found.example
                 << "\n  Shrink:  " << arguments_.program << " --days " << arguments_.days
+                << (peers_in(arguments_) == 1 ? "" : " --nodes " + std::to_string(arguments_.nodes))
                 << " --seed " << found.seeds.front() << " --only " << info.code << " --shrink"
                 << (arguments_.injected_bug.empty() ? "" : " --inject ") << arguments_.injected_bug
                 << '\n';
@@ -152,6 +158,7 @@ crdt::Result<bool> run_long_seeds(const Arguments& arguments, const PromiseSet& 
   std::deque<WorkerProcess> workers;
   const auto begin = [&](std::uint64_t index) {
     const nlohmann::json request{{"days", arguments.days},
+                                 {"peers", peers_in(arguments)},
                                  {"seed", arguments.seed + index},
                                  {"planted", arguments.injected_bug}};
     if (index < arguments.seeds) workers[index % workers.size()].ask(request.dump());
@@ -185,7 +192,8 @@ std::string answer_long_request(const nlohmann::json& request) {
   const Duration before = cpu_used();
   const auto enabled = inject(slack::string_at(request, "planted"));
   const auto outcome =
-      enabled ? run_long_seed(request.at("seed"), request.at("days")) : enabled.error();
+      enabled ? run_long_seed(request.at("seed"), request.at("days"), request.at("peers"))
+              : enabled.error();
   if (!outcome) return slack::json_text({{"error", outcome.error().message}});
   nlohmann::json breaches = nlohmann::json::object();
   for (const long_run::Breach& breach : outcome->breaches)

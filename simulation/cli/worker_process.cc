@@ -2,9 +2,9 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <utility>
@@ -36,10 +36,9 @@ bool write_all(int fd, std::string_view bytes) {
 void WorkerProcess::start() {
   std::array<int, 2> in{}, out{};
   CHECK(::pipe2(in.data(), O_CLOEXEC) == 0 && ::pipe2(out.data(), O_CLOEXEC) == 0);
-  errors_ = ::memfd_create("muster-sim", MFD_CLOEXEC);
-  CHECK(errors_ >= 0);
-  auto child =
-      node::ChildProcess::spawn(program_, {program_, "--worker"}, {in[0], out[1], errors_});
+  CHECK(errors_.emplace().error() == 0);
+  auto child = node::ChildProcess::spawn(program_, {program_, "--worker"},
+                                         {in[0], out[1], errors_->descriptor()});
   CHECK(child.has_value());
   child_ = *std::move(child);
   ::close(in[0]);
@@ -52,7 +51,6 @@ void WorkerProcess::start() {
 void WorkerProcess::stop() {
   close_fd(to_);
   close_fd(from_);
-  close_fd(errors_);
   if (!child_) return;
   const pid_t pid = child_->pid();
   child_.reset();
@@ -66,11 +64,8 @@ void WorkerProcess::ask(const std::string& line) {
 }
 
 std::string WorkerProcess::stderr_tail() {
-  std::string words(kStderrTailMax, '\0');
-  const off_t size = ::lseek(errors_, 0, SEEK_END);
-  const off_t from = std::max<off_t>(0, size - static_cast<off_t>(kStderrTailMax));
-  const ssize_t count = ::pread(errors_, words.data(), words.size(), from);
-  words.resize(count < 0 ? 0 : static_cast<std::size_t>(count));
+  std::string words = errors_.value().read();
+  words.erase(0, words.size() - std::min(words.size(), kStderrTailMax));
   while (!words.empty() && words.back() == '\n') words.pop_back();
   return words.empty() ? "the process died without a word" : words;
 }

@@ -10,6 +10,7 @@
 
 #include "crdt/base/result.h"
 #include "node/process/child_process.h"
+#include "node/process/memory_file.h"
 #include "simulation/cli/worker.h"
 
 namespace simulation {
@@ -37,7 +38,7 @@ class WorkerProcess {
   std::optional<node::ChildProcess> child_;
   int to_ = -1;
   int from_ = -1;
-  int errors_ = -1;  // An anonymous file, so that the child never blocks on it.
+  std::optional<node::MemoryFile> errors_;  // A file, so that the child never blocks on it.
   std::string received_;
 };
 

@@ -125,6 +125,12 @@ void NodeProcess::on_unreadable_store(std::string_view why) {
   context_.scheduler.after(kRestartDelay, [this] { start(); });
 }
 
+void NodeProcess::reload() {
+  if (!running()) return;
+  driver_->reconfigure(host_.config);
+  schedule_turn();
+}
+
 void NodeProcess::pause(Time until) { paused_until_ = std::max(paused_until_, until); }
 
 void NodeProcess::resume() {

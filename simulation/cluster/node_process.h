@@ -94,6 +94,8 @@ class NodeProcess final : private node::Performer {
   // Crashes the host, and ignores start() and restore() until allow_start().
   void stop_permanently();
   void allow_start() { stopped_permanently_ = false; }
+  // Adopts the machine's configuration, as a peer does when its file has changed.
+  void reload();
   void pause(Time until);
   void resume();
 

@@ -31,6 +31,10 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
   const auto& on_result = caller.on_result;
   for (node::ApiCall& call : effects.calls) {
     trace_step(caller, "calls Slack", call.body);
+    if (slack_) {
+      on_result(slack_(caller.node, call));
+      continue;
+    }
     api_.call(caller.node, caller.epoch, std::move(call), on_result, caller.commit_wait);
   }
   for (node::PictureCall& call : effects.pictures) {
@@ -62,12 +66,13 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
     }
     const bool is_for_tracker = call.request.url.starts_with(slack::fake::kTrackerUrl);
     trace_step(caller, is_for_tracker ? "calls the tracker" : "posts a webhook", call.request.body);
-    if (!is_for_tracker && !call.request.url.starts_with(kPagerUrl)) {
+    if (is_for_tracker) ++tracker_requests_;
+    const Pager& usual = call.request.url.starts_with(kPagerUrl) && pager_ ? pager_ : others_;
+    const Pager& server = is_for_tracker ? tracker_ : usual;
+    if (!server) {
       webhooks_.post(caller.node, std::move(call), on_result);
       continue;
     }
-    if (is_for_tracker) ++tracker_requests_;
-    const Pager& server = is_for_tracker ? tracker_ : pager_;
     server(caller.node, call.request, answer);
   }
 }

@@ -48,6 +48,11 @@ class Outbound {
   void set_tracker(Pager tracker) { tracker_ = std::move(tracker); }
   // `proxies` gets the probes of public addresses.
   void set_proxies(Pager proxies) { proxies_ = std::move(proxies); }
+  // `slack` answers the calls to Slack at once, in place of api().
+  using Slack = std::function<node::ApiAnswer(NodeIndex, const node::ApiCall&)>;
+  void set_slack(Slack slack) { slack_ = std::move(slack); }
+  // `others` gets all remaining requests and mails, in place of webhooks().
+  void set_others(Pager others) { others_ = std::move(others); }
   [[nodiscard]] std::uint64_t tracker_requests() const { return tracker_requests_; }
 
   // Traces and performs all of `effects` except its replies and notices, which it leaves intact.
@@ -71,6 +76,8 @@ class Outbound {
   Pager pager_;
   Pager tracker_;
   Pager proxies_;
+  Pager others_;
+  Slack slack_;
   std::uint64_t tracker_requests_ = 0;
 };
 

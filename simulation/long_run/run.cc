@@ -41,9 +41,9 @@ class LongRun {
   crdt::Result<Outcome> run() {
     if (const auto ready = operator_.set_up(); !ready) return ready.error();
     while (peer_.now() < story_.length && !has_found_it()) step();
-    history_.check();
+    if (peer_.peers().are_whole()) history_.check();
     check_self_alerts();
-    if (const std::string key = undeclared_document(view_of(peer_.store())); !key.empty())
+    if (const std::string key = undeclared_document(view_of(peer_.peers().store())); !key.empty())
       return crdt::Error("the document " + key + " has no declared kind");
     outcome_.breaches = verdict_.breaches();
     for (const auto& [problem, alert] : ledger_.known.alerts)
@@ -60,12 +60,12 @@ class LongRun {
   void step() {
     const Time next_look = (peer_.now() / kLookEvery + 1) * kLookEvery;
     const Time next_event = pending_.empty() ? Time::max() : pending_.begin()->first;
-    peer_.advance_to(std::min({next_look, next_event, monitors_.next_due(), operator_.starts_at(),
-                               providers_.next_report_at()}));
+    peer_.peers().advance_to(std::min({next_look, next_event, monitors_.next_due(),
+                                       operator_.starts_at(), providers_.next_report_at()}));
     rota_.update();
     take_messages();
     ledger_.advance(peer_.now());
-    if (operator_.starts_at() <= peer_.now()) peer_.start();
+    if (operator_.starts_at() <= peer_.now()) peer_.peers().start();
     if (next_event <= peer_.now()) {
       const Event& event = outcome_.story.events.emplace_back(
           std::move(pending_.extract(pending_.begin()).mapped()));
@@ -127,12 +127,18 @@ class LongRun {
       case Verb::kPage:
         return callers_.page(event);
       case Verb::kRestore:
-        pages_.forget();
-        history_.skip_to_now();
-        return operator_.act(event);
+        return restore(event);
       default:
         return operator_.act(event);
     }
+  }
+
+  std::string restore(const Event& event) {
+    std::string text = operator_.act(event);
+    if (text.empty()) return text;
+    pages_.forget();
+    history_.skip_to_now();
+    return text;
   }
 
   std::string say(const Event& event) {
@@ -183,7 +189,7 @@ class LongRun {
     pages_.look(peer_.now());
     if (!peer_.is_running()) return;
     if (ledger_.changed_at == peer_.now()) check_covers(ledger_, rota_, peer_.now(), verdict_);
-    if (peer_.now() >= checks_history_at_) {
+    if (peer_.now() >= checks_history_at_ && peer_.peers().are_whole()) {
       checks_history_at_ = peer_.now() + kListAlertsEvery;
       history_.check();
       check_self_alerts();
@@ -193,8 +199,25 @@ class LongRun {
     check_listed_alerts(ledger_, peer_, verdict_);
   }
 
+  // That peer pages from what it knew when it was cut off, and says so. The rules must hold without
+  // its messages, and nobody answers them.
+  void take_from_cut_off_peer(const Message& message) {
+    ledger_.note_attempt(message);
+    self_.note(message);
+    const std::vector<std::string> named = ledger_.problems_in(message.text);
+    history_.note(message, !named.empty());
+    if (named.empty() || message.result == Message::Result::kProviderDown) return;
+    const std::string recipient = ledger_.staff.owner_of(message.contact());
+    outcome_.journal.push_back(
+        {message.at, line_of(message, recipient, named) + " Its peer is cut off.", true});
+  }
+
   void take_messages() {
     for (const Message& message : providers_.take_messages()) {
+      if (message.is_from_cut_off_peer) {
+        take_from_cut_off_peer(message);
+        continue;
+      }
       ledger_.advance(message.at);
       ledger_.note_attempt(message);
       self_.note(message);

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "simulation/cluster/proxy_check.h"
+#include "simulation/cluster/proxy.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
 

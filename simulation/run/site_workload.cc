@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <functional>
-#include <memory>
 #include <nlohmann/json.hpp>
 
+#include "simulation/cluster/proxy.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/url.h"
 
@@ -34,26 +34,12 @@ void SiteWorkload::schedule() {
 // A proxy prefers the peer of its site, and otherwise takes the next one that is running.
 void SiteWorkload::pass_on(NodeIndex from, const slack::HttpCall& probe,
                            const slack::OnHttpResult& on_result) {
-  const auto is_answered = std::make_shared<bool>(false);
-  const auto answer = [is_answered, on_result](const slack::HttpResult& result) {
-    if (!std::exchange(*is_answered, true)) on_result(result);
-  };
-  context_.scheduler.after(probe.timeout, [answer] { answer({.error = "timed out"}); });
   const std::string url(slack::server_of_url(probe.url));
-  if (stopped_.contains(url) || (!reaches_own_site_ && url == site_url_of(from))) return;
-  const NodeIndex count = context_.cluster.size();
+  const bool is_dead = stopped_.contains(url) || (!reaches_own_site_ && url == site_url_of(from));
   NodeIndex site = 0;
-  while (site < count && site_url_of(site) != url) ++site;
-  for (NodeIndex step = 0; step < count; ++step) {
-    const NodeIndex to = (site + step) % count;
-    Machine& machine = context_.cluster.machine(to);
-    if (!machine.running() || !context_.cluster.placement().is_member(to)) continue;
-    return machine.process().request(
-        {.method = "GET", .target = probe.url.substr(url.size())},
-        [answer](const std::optional<node::HttpReply>& reply) {
-          answer({.status = reply ? reply->status : 502, .body = reply ? reply->body : ""});
-        });
-  }
+  while (site < context_.cluster.size() && site_url_of(site) != url) ++site;
+  pass_probe_on(context_.cluster, context_.scheduler, is_dead ? std::nullopt : std::optional(site),
+                probe, on_result);
 }
 
 void SiteWorkload::fail(const std::string& detail) {

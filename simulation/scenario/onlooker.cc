@@ -43,6 +43,12 @@ std::string Onlooker::person(const nlohmann::json& id_or_person) const {
   return id;
 }
 
+const std::string& Onlooker::first_text_of(const std::string& id, const std::string& text) {
+  std::string& first = first_texts_[id];
+  if (first.empty()) first = with_ordinal(concat("\"", text, "\""), ++text_uses_[text]);
+  return first;
+}
+
 void Onlooker::add(const std::string& key, Observable fact) {
   if (!fact.value.empty()) state_.facts[key] = std::move(fact);
 }
@@ -82,7 +88,7 @@ void Onlooker::read_incidents() {
     const std::string path = "incidents/" + string_at(*incident, "id");
     read_fields(*incident, key);
     read_tasks(path, *incident, series.back());
-    read_texts(path, key);
+    read_texts(path, series.back());
     read_pages(*incident, key);
   }
 }
@@ -120,8 +126,7 @@ void Onlooker::read_tasks(const std::string& path, const nlohmann::json& inciden
   for (const nlohmann::json& task : child(get(path + "/tasks"), "tasks")) {
     const std::string text = string_at(task, "text");
     const std::string number = string_at(task, "number");
-    std::string& first_text = task_names_[string_at(task, "id")];
-    if (first_text.empty()) first_text = with_ordinal(concat("\"", text, "\""), ++text_uses_[text]);
+    const std::string& first_text = first_text_of(string_at(task, "id"), text);
     const std::string key = concat("the task ", first_text, " of ", into.key);
     known[string_at(task, "id")] = known[number] = key;
     into.task_numbers[key] = number;
@@ -148,12 +153,17 @@ void Onlooker::read_tasks(const std::string& path, const nlohmann::json& inciden
   }
 }
 
-void Onlooker::read_texts(const std::string& path, const std::string& key) {
+void Onlooker::read_texts(const std::string& path, VisibleIncident& into) {
+  const std::string& key = into.key;
   const auto text_in = [&](const std::string& name, const std::string& text) {
     add(concat("the ", name, " \"", text, "\" of ", key), {text, {name}, {}, key});
   };
-  for (const nlohmann::json& entry : child(get(path + "/timeline"), "timeline"))
-    text_in("note", string_at(child(entry, "note"), "text"));
+  for (const nlohmann::json& entry : child(get(path + "/timeline"), "timeline")) {
+    if (!entry.contains("note")) continue;
+    const VisibleNote note{string_at(entry.at("note"), "id"), string_at(entry.at("note"), "text")};
+    into.notes[first_text_of(note.id, note.text)] = note;
+    text_in("note", note.text);
+  }
   for (const auto& section : child(get(path + "/postmortem?format=sections"), "sections").items()) {
     std::istringstream lines(string_at(section.value(), "text"));
     for (std::string line; std::getline(lines, line);) text_in(section.key(), line);

@@ -1,7 +1,7 @@
 // Reads what users can see of a run, through the API and the fake Slack.
 //
-// Ids and task numbers differ between two runs. A task is therefore known by its first text, and an
-// incident by its channel and its place among that channel's incidents.
+// Ids and numbers differ between two runs. A task or a note is therefore known by its first text,
+// and an incident by its channel and its place among that channel's incidents.
 #pragma once
 
 #include <map>
@@ -17,9 +17,15 @@ namespace simulation {
 
 inline constexpr const char* kFirstTaskKey = "the first task of ";
 
+struct VisibleNote {
+  std::string id;
+  std::string text;
+};
+
 struct VisibleIncident {
   std::string key;
   std::map<std::string, std::string> task_numbers{};  // By key.
+  std::map<std::string, VisibleNote> notes{};         // By key.
 };
 
 // An alert, or a page that a person has started.
@@ -53,6 +59,7 @@ class Onlooker {
   // The result is valid until the next call with this path. It is null after an error.
   const nlohmann::json& get(const std::string& path);
   [[nodiscard]] std::string person(const nlohmann::json& id_or_person) const;
+  [[nodiscard]] const std::string& first_text_of(const std::string& id, const std::string& text);
   void add(const std::string& key, Observable fact);
   void add_answer(const std::string& key, const std::string& name, const std::string& value,
                   const std::string& until, const nlohmann::json& paged);
@@ -60,7 +67,7 @@ class Onlooker {
   void read_incidents();
   void read_fields(const nlohmann::json& incident, const std::string& key);
   void read_tasks(const std::string& path, const nlohmann::json& incident, VisibleIncident& into);
-  void read_texts(const std::string& path, const std::string& key);
+  void read_texts(const std::string& path, VisibleIncident& into);
   void read_pages(const nlohmann::json& incident, const std::string& key);
   void read_alerts();
   void read_schedules();
@@ -71,8 +78,8 @@ class Onlooker {
   const node::cli::Cast& cast_;
   int peer_ = 0;
   VisibleState state_;
-  std::map<std::string, std::string> task_names_;  // By id.
-  std::map<std::string, std::size_t> text_uses_;   // How many tasks began with each text.
+  std::map<std::string, std::string> first_texts_;  // By id.
+  std::map<std::string, std::size_t> text_uses_;    // How many began with each text.
   std::map<std::string, std::pair<std::string, nlohmann::json>> bodies_;  // The last, by path.
 };
 

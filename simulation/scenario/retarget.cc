@@ -35,10 +35,22 @@ std::span<ir::TaskRef> tasks_changed_by(ir::Command& command) {
   return {};
 }
 
+// Returns the key of the note that has changed, or else of one that had the new text already.
+std::string note_changed_by(const ir::ChangeNote& change, const VisibleIncident& before,
+                            const VisibleIncident& after) {
+  std::string found;
+  for (const auto& [key, note] : before.notes) {
+    if (!after.notes.contains(key) || after.notes.at(key).text != note.text) return key;
+    if (note.text == change.text) found = key;
+  }
+  return found;
+}
+
 }  // namespace
 
 std::optional<std::string> retargeted(const std::string& text,
                                       const std::vector<VisibleIncident>& own,
+                                      const std::vector<VisibleIncident>& own_after,
                                       const std::vector<VisibleIncident>& single) {
   const std::optional<std::string> for_previous = ir::after_previous(text);
   if (single.empty()) return text;
@@ -59,6 +71,12 @@ std::optional<std::string> retargeted(const std::string& text,
     const auto same = target.task_numbers.find(task_called(chosen, ref));
     if (same == target.task_numbers.end()) return std::nullopt;
     ref = ir::parse_ref(same->second).value();
+  }
+  if (auto* change = std::get_if<ir::ChangeNote>(&command); change != nullptr && !own.empty()) {
+    const auto same =
+        target.notes.find(note_changed_by(*change, chosen, own_after.at(own.size() - 1 - skipped)));
+    if (same == target.notes.end()) return std::nullopt;
+    change->note = same->second.id;
   }
   if (command != command_as_read_in(target, words)) {
     if (std::holds_alternative<ir::Ask>(command)) return std::nullopt;

@@ -19,29 +19,24 @@ namespace {
 using node::cli::is_line;
 using node::cli::ScenarioLine;
 
-// In this time before the first step, the peers start and get the sample settings.
-constexpr std::chrono::seconds kScenarioWarmUp{1};
-
 class ScenarioRun {
  public:
   ScenarioRun(const node::cli::Scenario& scenario, const ScenarioSettings& settings)
       : scenario_(scenario),
         begins_(settings.begins),
-        backend_({settings.seed, scenario.peers, scenario.machines, begins_ - kScenarioWarmUp,
-                  settings.diagram}),
-        session_(backend_, scenario.peers, node::cli::settings_reader_in(settings.folder),
+        backend_({settings.seed, scenario.start, scenario.machines, begins_, settings.diagram}),
+        session_(backend_, scenario.start.peers, node::cli::settings_reader_in(settings.folder),
                  {.out = output_, .is_script = true}) {
     if (!settings.compares) return;
-    single_.emplace(backend_, session_, node::cli::settings_reader_in(settings.folder));
+    single_.emplace(backend_, session_, scenario.start,
+                    node::cli::settings_reader_in(settings.folder));
     session_.observe([this](const node::cli::DemoLine& line) { single_->begin_line(line); });
   }
 
   ScenarioResult run(std::ostream& transcript) {
-    Done done = session_.set_up(begins_);
+    Done done = session_.set_up(begins_, scenario_.start);
     if (done && single_) done = single_->set_up(begins_);
-    const auto left =
-        std::chrono::ceil<std::chrono::milliseconds>(kScenarioWarmUp - backend_.elapsed());
-    backend_.pause(std::max(left, 0ms));
+    backend_.finish_warm_up();
     account_.begin = backend_.elapsed();
     for (const ScenarioLine& line : scenario_.lines) {
       if (done) done = perform(line, transcript);
@@ -86,8 +81,7 @@ class ScenarioRun {
 
   Done check_healed() {
     node::cli::DemoControls& controls = session_.controls();
-    if (single_) single_->begin_line(node::cli::FinallyLine{});
-    if (Done healed = controls.end_faults(); !healed) return healed;
+    if (Done healed = session_.end_faults(); !healed) return healed;
     if (single_) single_->end_line("");
     if (Done settled = controls.settle(); !settled) return settled;
     std::vector<NodeIndex> members;
@@ -113,7 +107,7 @@ class ScenarioRun {
 
   void finish_account() {
     for (const node::cli::PhoneMessage& message : session_.phones().messages()) {
-      account_.steps.push_back({message.at - begins_ + kScenarioWarmUp, 0, message.person,
+      account_.steps.push_back({message.at - begins_ + VirtualBackend::kWarmUp, 0, message.person,
                                 std::nullopt, "", session_.phones().sentence_for(message)});
     }
     std::ranges::stable_sort(account_.steps, {}, &SeenStep::at);

@@ -7,6 +7,7 @@
 #include "simulation/scenario/retarget.h"
 #include "simulation/scenario/transcript.h"
 #include "slack/domain/incident/grammar/grammar.h"
+#include "slack/domain/oncall/contacts/provider.h"
 
 namespace simulation {
 namespace {
@@ -26,7 +27,19 @@ bool repeats_last_request(const cli::DemoLine& line) {
   return has_phrase(press->label, "Undo it") || has_phrase(press->label, kConfirmResolution);
 }
 
+// It has every provider that some peer has.
+cli::Situation as_one_peer(const cli::Situation& start) {
+  cli::Situation one(1);
+  one.has_samples = start.has_samples;
+  one.providers[0] = slack::oncall::provider_names();
+  std::erase_if(one.providers[0],
+                [&](const std::string& name) { return !start.has_provider(name); });
+  return one;
+}
+
 bool is_replayed_request(const cli::DemoLine& line) {
+  if (const auto* call = std::get_if<cli::ApiLine>(&line))
+    return call->method != "GET" && !call->target.starts_with("/peers");
   return cli::is_line<cli::SlackLine, cli::PressLine, cli::SubmitLine, cli::SayLine, cli::PinLine,
                       cli::AgainLine, cli::EmojiLine, cli::ConnectLine, cli::AnswerLine,
                       cli::AlertLine, cli::ApplyLine>(line);
@@ -85,11 +98,13 @@ bool is_refusing_reply(const std::string& reply) {
 }
 
 SinglePeer::SinglePeer(VirtualBackend& cluster, cli::DemoSession& session,
-                       cli::SettingsReader read_settings)
+                       const cli::Situation& start, cli::SettingsReader read_settings)
     : cluster_(cluster),
       cluster_session_(session),
       cluster_onlooker_(cluster, session.controls().cast()),
-      backend_({cluster.cluster().options().seed, 1, 1, cluster.now().wall}),
+      start_(as_one_peer(start)),
+      backend_({cluster.cluster().options().seed, start_, 1,
+                cluster.now().wall + VirtualBackend::kWarmUp}),
       session_(backend_, 1, std::move(read_settings), {.out = output_}),
       onlooker_(backend_, session_.controls().cast()) {}
 
@@ -150,9 +165,13 @@ void SinglePeer::end_line(const std::string& reply) {
   has_top_ |= ir_verb_of(step.line) == "top";
   if (cli::is_line<cli::PressLine>(step.line) && has_phrase(reply, "no message shows the button"))
     return;
+  if (auto* beat = std::get_if<cli::HeartbeatLine>(&step.line)) beat->peer = 0;
+  if (cli::is_line<cli::FinallyLine>(step.line)) std::ignore = session_.end_faults();
   if (step.before) return replay(std::move(step), reply);
   if (is_replayed_request(step.line)) follow_channel();
-  if (is_replayed_request(step.line) || cli::is_line<cli::AsLine>(step.line)) perform(step.line);
+  if (is_replayed_request(step.line) ||
+      cli::is_line<cli::AsLine, cli::HeartbeatLine, cli::NoSamplesLine>(step.line))
+    perform(step.line);
   std::ignore = backend_.set_slack_down(cluster_.is_slack_down());
 }
 
@@ -217,8 +236,8 @@ bool SinglePeer::perform_on_same_targets(const Step& step, Effect& own, Effect& 
       return std::ranges::all_of(
           ids, [&](const std::string& id) { return answer_alert(step, id, text); });
     }
-    const auto same =
-        retargeted(text, own.before.incidents[channel], single.before.incidents[channel]);
+    const auto same = retargeted(text, own.before.incidents[channel], own.after.incidents[channel],
+                                 single.before.incidents[channel]);
     if (!same) return false;
     if (*same != text) line = cli::SlackLine{*cli::address_in(line), "/ir", *same};
   }

@@ -28,9 +28,11 @@ class SinglePeer {
  public:
   // `session` runs the scenario on `cluster`.
   SinglePeer(VirtualBackend& cluster, node::cli::DemoSession& session,
-             node::cli::SettingsReader read_settings);
+             const node::cli::Situation& start, node::cli::SettingsReader read_settings);
 
-  [[nodiscard]] crdt::Result<void> set_up(crdt::WallTime today) { return session_.set_up(today); }
+  [[nodiscard]] crdt::Result<void> set_up(crdt::WallTime today) {
+    return session_.set_up(today, start_);
+  }
 
   // Call these just before and after the cluster performs a line.
   void begin_line(const node::cli::DemoLine& line);
@@ -69,6 +71,7 @@ class SinglePeer {
   VirtualBackend& cluster_;
   node::cli::DemoSession& cluster_session_;
   Onlooker cluster_onlooker_;
+  node::cli::Situation start_;
   VirtualBackend backend_;
   std::ostringstream output_;  // Of the last line that the single peer has performed.
   node::cli::DemoSession session_;

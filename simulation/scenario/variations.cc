@@ -56,7 +56,7 @@ std::string portable_line(const cli::ScenarioLine& line, bool may_fail, const st
   std::string_view text = line.text;
   const char* prefix = cli::take_try(text) || may_fail ? "try " : "";
   const auto* apply = std::get_if<cli::ApplyLine>(&line.parsed);
-  if (apply == nullptr) return crdt::concat(prefix, text, "\n");
+  if (apply == nullptr || apply->is_inline()) return crdt::concat(prefix, text, "\n");
   return crdt::concat(prefix, apply->peer == 0 ? "" : std::to_string(apply->peer) + "> ", "apply ",
                       cli::find_settings_file(folder, apply->file), "\n");
 }
@@ -72,8 +72,10 @@ Variations variations_of(const cli::Scenario& scenario, std::uint64_t seed) {
   for (std::size_t at = 0; at < scenario.lines.size(); ++at) {
     const cli::DemoLine& line = scenario.lines[at].parsed;
     if (cli::is_line<cli::FinallyLine, cli::QuitLine>(line)) break;
-    const bool is_step = !cli::is_line<cli::BlankLine, cli::ExpectLine, cli::PeersLine,
-                                       cli::BeginLine, cli::AsLine, cli::HelpLine>(line);
+    const bool is_step =
+        !cli::is_head_line(line) &&
+        !cli::is_line<cli::BlankLine, cli::ExpectLine, cli::SiteLine, cli::AsLine, cli::HelpLine>(
+            line);
     is_installed |= is_step && !cli::is_line<cli::ApplyLine, cli::LatencyLine>(line);
     if (is_step && is_installed) {
       const std::uint64_t splits = (std::uint64_t{1} << (situation.members().size() - 1)) - 1;

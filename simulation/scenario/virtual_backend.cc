@@ -1,15 +1,18 @@
 #include "simulation/scenario/virtual_backend.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
+#include "node/admin/settings/store.h"
 #include "node/core/version.h"
 #include "node/demo/interpreter/peer_admin.h"
 #include "node/os/time_zone.h"
 #include "simulation/cluster/join_client.h"
-#include "simulation/cluster/proxy_check.h"
+#include "simulation/cluster/proxy.h"
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/operators/roster_requests.h"
+#include "slack/base/text/url.h"
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/fake/picture.h"
 #include "slack/fake/workspace.h"
@@ -27,7 +30,7 @@ constexpr Duration kScenarioAnswerWithin = 3min;  // Above the wait of a removal
 Options scenario_options(const VirtualBackend::Settings& settings) {
   return {.seed = settings.seed,
           .nodes = static_cast<std::uint64_t>(settings.machines),
-          .members = static_cast<std::uint64_t>(settings.peers),
+          .members = static_cast<std::uint64_t>(settings.start.peers),
           .delay_min = kLoopbackDelay,
           .delay_mean = kLoopbackDelay,
           .drift_ppm = 0};
@@ -42,31 +45,59 @@ Trace trace_into(Diagram* diagram) {
 }  // namespace
 
 VirtualBackend::VirtualBackend(const Settings& settings)
-    : begins_(settings.begins),
+    : begins_(settings.begins - kWarmUp),
+      start_(settings.start),
+      checks_storage_(settings.checks_storage),
+      configure_(settings.configure),
       random_(settings.seed, "scenario"),
       trace_(trace_into(settings.diagram)),
       cluster_(scenario_options(settings), scheduler_, trace_, coverage_,
-               journaled_storage(settings.seed), Cluster::Start::kEmpty) {
+               checks_storage_ ? journaled_storage(settings.seed) : memory_storage(),
+               Cluster::Start::kEmpty) {
   cluster_.api().slack().setup().team = node::cli::kDemoTeam;
   cluster_.api().set_begins(begins_);
   cluster_.api().set_latency(kLoopbackDelay, kLoopbackDelay);
-  cluster_.outbound().set_pager(
-      [this](NodeIndex, const slack::HttpCall& call, const slack::OnHttpResult& done) {
-        posts_.push_back({now().wall, call.url.substr(phones_url().size()), call.body});
-        scheduler_.after(2 * kLoopbackDelay, [done] { done({200}); });
-      });
-  cluster_.outbound().set_tracker(
-      [this](NodeIndex, const slack::HttpCall& call, const slack::OnHttpResult& done) {
-        scheduler_.after(2 * kLoopbackDelay,
-                         [done, result = tracker_.serve(call, now().wall)] { done(result); });
-      });
+  connect_servers();
+  provider_forms_["ntfy"] = node::cli::fake_provider_form("ntfy", phones_url(), mail_url());
   for (Machine& one : cluster_.machines()) one.clock().set_wall({}, begins_);
   const auto setups = first_setups(cluster_.options(), [](NodeIndex node) {
     return configured_name_of(static_cast<int>(node) + 1);
   });
-  for (int peer = 1; peer <= settings.peers; ++peer) install(peer, setups[index_of(peer)].value());
+  for (int peer = 1; peer <= settings.start.peers; ++peer)
+    install(peer, setups[index_of(peer)].value());
   for (Machine& one : cluster_.machines()) one.process().start();
   if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_);
+}
+
+// A server that the simulator does not know accepts every request.
+void VirtualBackend::connect_servers() {
+  const auto near = [this](auto serve) {
+    return [this, serve](NodeIndex, const slack::HttpCall& call, const slack::OnHttpResult& done) {
+      scheduler_.after(2 * kLoopbackDelay, [done, result = serve(call)] { done(result); });
+    };
+  };
+  Outbound& outbound = cluster_.outbound();
+  outbound.set_tracker(near([this](const auto& call) { return tracker_.serve(call, now().wall); }));
+  outbound.set_others(near([this](slack::HttpCall call) -> slack::HttpResult {
+    if (!call.mail && !call.url.starts_with(phones_url() + '/')) return {200};
+    if (!call.mail) call.url.erase(0, phones_url().size());
+    return phones_.serve(std::move(call), now().wall);
+  }));
+  outbound.set_proxies([this](NodeIndex, const slack::HttpCall& probe, const auto& done) {
+    std::optional<NodeIndex> preferred = 0;  // For a shared address.
+    if (const auto site = sites_.find(std::string(slack::server_of_url(probe.url)));
+        site != sites_.end()) {
+      preferred = index_of(*site->second.peers.begin());
+      if (site->second.is_lost) preferred.reset();
+    }
+    pass_probe_on(cluster_, scheduler_, preferred, probe, done);
+  });
+}
+
+void VirtualBackend::give_providers(int peer) {
+  auto& own = machine(peer).config().app.of<slack::oncall::PagingSettings>().providers;
+  own = node::SharedSettings{.forms = provider_forms_}.providers().providers;
+  std::erase_if(own, [&](const auto& one) { return !start_.has_provider(peer, one.first); });
 }
 
 void VirtualBackend::install(int peer, const Setup& setup) {
@@ -75,10 +106,12 @@ void VirtualBackend::install(int peer, const Setup& setup) {
   config.name = configured_name_of(peer);
   config.gossip.software = crdt::concat("muster ", node::kVersion);
   config.utc_offset = node::utc_offset_of;
-  enable_oauth(cluster_.api().slack().setup(), config);
+  config.slack_calls = config.app.has_slack = start_.has_provider(peer, node::cli::kSlackProvider);
+  if (config.app.has_slack) enable_oauth(cluster_.api().slack().setup(), config);
   config.app.console_url = "https://console.test";
   config.app.of<slack::incident::TrackerSettings>() = tracker_.settings();
-  config.app.of<slack::oncall::PagingSettings>().providers["ntfy"].url = phones_url();
+  give_providers(peer);
+  if (configure_) configure_(config);
 }
 
 void VirtualBackend::finish_recording() {
@@ -96,13 +129,22 @@ void VirtualBackend::run_until(const std::function<bool()>& is_done, Duration ti
   }
 }
 
+void VirtualBackend::pass(Duration time) {
+  const Time until = elapsed() + time;
+  do {
+    const std::optional<crdt::Instant> due = run_routine();
+    const Time next = due ? std::min<Time>(until, due->time_since_epoch()) : until;
+    run_until([] { return false; }, std::max<Duration>(next - elapsed(), 0us));
+  } while (elapsed() < until);
+}
+
 bool VirtualBackend::pause(std::chrono::milliseconds time) {
-  Duration left = time;
-  for (; left > kProxyChecksEvery; left -= kProxyChecksEvery) {
+  const Time until = elapsed() + time;
+  while (until - elapsed() > kProxyChecksEvery) {
     for (Machine& one : cluster_.machines()) check_as_proxy(one.process());
-    run_until([] { return false; }, kProxyChecksEvery);
+    pass(kProxyChecksEvery);
   }
-  run_until([] { return false; }, left);
+  pass(until - elapsed());
   return true;
 }
 
@@ -154,11 +196,11 @@ VirtualBackend::Done VirtualBackend::require_running(int peer) {
 
 crdt::Result<node::HttpReply> VirtualBackend::send(int peer, node::HttpRequest request) {
   if (const Done up = require_running(peer); !up) return up.error();
-  if (request.listener == node::Listener::kAdmin && request.authorization.empty())
+  if (request.listener == node::Listener::kAdmin && request.authorization.empty() && !request.csrf)
     request.authorization = crdt::concat("Bearer ", kOperatorToken);
   request.uuid = {random_.next(), random_.next()};
   std::optional<StoreView> before;
-  if (request.method != "GET") before = view_of(machine(peer).store());
+  if (checks_storage_ && request.method != "GET") before = view_of(machine(peer).store());
   // The inner value is absent after a reset.
   const auto result = std::make_shared<std::optional<std::optional<node::HttpReply>>>();
   machine(peer).process().request(std::move(request),
@@ -183,6 +225,9 @@ VirtualBackend::Done VirtualBackend::control(int peer, PeerAction action) {
       [[fallthrough]];
     case PeerAction::kKill:
       process.crash(CrashKind::kProcess);
+      break;
+    case PeerAction::kPowerOff:
+      process.crash(CrashKind::kHost);
       break;
     case PeerAction::kFreeze:
       process.pause(elapsed() + 2 * node::cli::kScenarioLengthMax);
@@ -223,6 +268,32 @@ VirtualBackend::Done VirtualBackend::set_slack_down(bool is_down) {
   return {};
 }
 
+// --- Sites and providers ---
+
+VirtualBackend::Done VirtualBackend::set_site(const std::string& name,
+                                              const node::cli::SiteSituation& site) {
+  const std::string url = "https://" + name + ".site.test";
+  sites_[url] = site;
+  for (const int peer : site.peers) {
+    const slack::sites::Place place{name, url, name_of(index_of(peer)), "127.0.0.1:8080",
+                                    "127.0.0.1:8081"};
+    if (std::exchange(machine(peer).config().app.of<slack::sites::Place>(), place) != place)
+      machine(peer).process().reload();
+  }
+  return {};
+}
+
+VirtualBackend::Done VirtualBackend::set_provider(int, const std::string& name,
+                                                  const nlohmann::json& form) {
+  const nlohmann::json before = provider_forms_[name];
+  provider_forms_[name].update(form);
+  for (int peer = 1; provider_forms_[name] != before && index_of(peer) < cluster_.size(); ++peer) {
+    give_providers(peer);
+    machine(peer).process().reload();
+  }
+  return {};
+}
+
 // --- Members ---
 
 VirtualBackend::Done VirtualBackend::join(int peer, int sponsor) {
@@ -252,24 +323,35 @@ VirtualBackend::Done VirtualBackend::join(int peer, int sponsor) {
   return {};
 }
 
-VirtualBackend::Done VirtualBackend::remove(const node::cli::RemovePeerLine& line) {
-  const node::cli::PeerAdmin admin{*this, line.peer};
+VirtualBackend::Done VirtualBackend::change_member(int peer, int member, gossip::RosterState state,
+                                                   std::string_view target) {
+  const node::cli::PeerAdmin admin{*this, peer};
   const auto roster = admin.ask("GET", "/peers");
   if (!roster) return roster.error();
   for (const nlohmann::json& row : roster->at("peers")) {
-    if (row.value("name", "") != configured_name_of(line.leaver)) continue;
-    const crdt::Record entry = to_record(
-        kClusterName, sign_as_operator(kClusterName, member_in(row, gossip::RosterState::kRemoved),
-                                       operator_seed(cluster_.options().seed)));
-    const auto taken = admin.ask("POST", line.force ? "/peers/entries" : "/peers/remove",
-                                 {{"entry", crdt::to_hex(entry.value)}});
-    if (!taken) return taken.error();
-    cluster_.placement().set_role(index_of(line.leaver), MachineRole::kRemoved);
-    if (line.force) confirmed_.give_up_on(index_of(line.leaver));
-    return {};
+    if (row.value("name", "") != configured_name_of(member)) continue;
+    const crdt::Record entry =
+        to_record(kClusterName, sign_as_operator(kClusterName, member_in(row, state),
+                                                 operator_seed(cluster_.options().seed)));
+    const auto taken = admin.ask("POST", target, {{"entry", crdt::to_hex(entry.value)}});
+    return taken ? Done() : taken.error();
   }
-  return crdt::Error(node::cli::name_of(line.peer) + " does not know " +
-                     node::cli::name_of(line.leaver));
+  return crdt::Error(node::cli::name_of(peer) + " does not know " + node::cli::name_of(member));
+}
+
+VirtualBackend::Done VirtualBackend::set_draining(int peer, int member, bool is_draining) {
+  using gossip::RosterState;
+  return change_member(peer, member, is_draining ? RosterState::kDraining : RosterState::kActive,
+                       "/peers/entries");
+}
+
+VirtualBackend::Done VirtualBackend::remove(const node::cli::RemovePeerLine& line) {
+  const Done removed = change_member(line.peer, line.leaver, gossip::RosterState::kRemoved,
+                                     line.force ? "/peers/entries" : "/peers/remove");
+  if (!removed) return removed;
+  cluster_.placement().set_role(index_of(line.leaver), MachineRole::kRemoved);
+  if (line.force) confirmed_.give_up_on(index_of(line.leaver));
+  return {};
 }
 
 }  // namespace simulation

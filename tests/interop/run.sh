@@ -93,6 +93,10 @@ case $name in
     "$here/../node/deploy/install_checkers.sh"
     PATH=$tools/env/bin:$build/checkers/env/bin:$PATH
     ;;
+  rehearsal)
+    "$here/../support/install_servers.sh"
+    PATH=$build/servers/env/bin:$PATH
+    ;;
   openapi)
     npm_install
     ;;

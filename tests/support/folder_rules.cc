@@ -33,7 +33,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/domain/incident/fold", "slack/domain/incident/render", "slack/domain/status",
     "slack/domain/incident/notices", "slack/domain/incident",
     "slack/domain/alert/model", "slack/domain/alert/decide",
-    "slack/domain/alert", "slack/domain/changes",
+    "slack/domain/alert", "slack/domain/changes", "slack/domain/rehearsal",
 
     "slack/features/api/index", "slack/features/status/site",
     "slack/features/paging/providers", "slack/features/paging/pages", "slack/features/paging/send",
@@ -70,9 +70,9 @@ const std::vector<std::string_view> kFolderOrder = {
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/nemesis", "simulation/check", "simulation/replication", "simulation/audit",
     "simulation/incident", "simulation/operators", "simulation/paging", "simulation/follow",
-    "simulation/run", "simulation/report", "simulation/providers", "simulation/long_run/story",
-    "simulation/long_run/site", "simulation/long_run/check", "simulation/long_run/actors",
-    "simulation/long_run", "simulation/scenario", "simulation/cli", "simulation/maelstrom",
+    "simulation/run", "simulation/report", "simulation/scenario", "simulation/rehearsal",
+    "simulation/long_run/story", "simulation/long_run/site", "simulation/long_run/check",
+    "simulation/long_run/actors", "simulation/long_run", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 
@@ -138,11 +138,13 @@ bool may_include(std::string_view path, std::string_view header) {
   // program may start processes. A scenario also needs its interpreter, files, time zones and date.
   if (path.starts_with("simulation/") && header.starts_with("node/")) {
     const bool runs_scenarios =
-        path.starts_with("simulation/scenario/") || path == "simulation/cli/scenarios.cc";
+        path.starts_with("simulation/scenario/") || path.starts_with("simulation/rehearsal/") ||
+        path == "simulation/long_run/site/several_peers.cc" ||
+        path == "simulation/cli/scenarios.cc" || path == "simulation/cli/rehearse.cc";
     for (const char* folder : {"node/os/", "node/demo/language/", "node/demo/interpreter/"}) {
       if (runs_scenarios && header.starts_with(folder)) return true;
     }
-    return header == "node/cli/common/blocks_text.h" ||
+    return header == "node/cli/common/blocks_text.h" || header == "node/cli/common/progress.h" ||
            position_of_file(header) <= position_of_folder("node/engine") ||
            (path.starts_with("simulation/disk/") && header.starts_with("node/disk/")) ||
            (path.starts_with("simulation/cli/") && header.starts_with("node/process/"));

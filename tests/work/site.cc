@@ -30,7 +30,7 @@ Site::Site() : config_(node::virtual_peer_config("work", kOperatorToken)) {
   config_.app.has_slack = true;
   config_.app.console_url = "https://console.test";
   config_.utc_offset = winter_offset;
-  config_.app.of<slack::oncall::PagingSettings>() = simulation::fake_provider_settings();
+  config_.app.of<slack::oncall::PagingSettings>() = slack::fake::fake_provider_settings();
   restart(false);
 }
 
@@ -38,10 +38,10 @@ void Site::restart(bool has_bot_token) {
   const crdt::Now clocks =
       peer_ ? now() : crdt::Now{crdt::Instant(std::chrono::hours(1)), kFirstMoment};
   const auto post = [this](const node::PostCall& call, const crdt::Now&) {
-    simulation::ProviderRequest request{.call = call.request};
+    slack::fake::ProviderRequest request{.call = call.request};
     slack::HttpResult result = providers_.serve(request);
     const std::string text = request.to.empty() ? "" : request.text();
-    if (const std::string link = simulation::acknowledgement_link_in(text); !link.empty())
+    if (const std::string link = slack::fake::acknowledgement_link_in(text); !link.empty())
       variables["$page_token"] = link.substr(link.find("t=") + 2);
     return node::PostAnswer{call.call, std::move(result)};
   };
@@ -141,7 +141,7 @@ void Site::run(const std::string& step) {
     throw std::runtime_error("the reply was " + reply.body);
   }
   if (rest.starts_with("/paging/twilio/")) {
-    const auto callback = simulation::twilio_callback(rest, nlohmann::json::parse(body));
+    const auto callback = slack::fake::twilio_callback(rest, nlohmann::json::parse(body));
     return expect_reply(send({.method = verb,
                               .target = rest,
                               .body = callback.body,

@@ -9,7 +9,7 @@
 
 #include "node/engine/memory_store.h"
 #include "node/engine/virtual_peer.h"
-#include "simulation/providers/fake_providers.h"
+#include "slack/fake/providers.h"
 #include "slack/fake/web_api.h"
 #include "tests/work/counting_store.h"
 
@@ -47,7 +47,7 @@ class Site {
   node::HttpReply command(const std::string& user, const std::string& line,
                           const std::string& channel);
 
-  simulation::FakeProviders providers_;
+  slack::fake::FakeProviders providers_;
   node::ReplicaConfig config_;
   node::MemoryStore store_;
   CountingStore counted_{store_};

@@ -88,6 +88,11 @@ std::vector<ConfigSection> stored_sections(const crdt::Document& document) {
   return sections;
 }
 
+bool is_stored_section_set(const crdt::Document& document, const ConfigSection& section) {
+  const std::vector<const crdt::Leaf*> values = slack::sealed_values(document, section.name);
+  return !values.empty() && std::ranges::none_of(values, is_removal);
+}
+
 StoredSection read_stored_section(const crdt::Document& document, const ConfigSection& section,
                                   const slack::Vault& vault) {
   StoredSection whole = read_stored_part(document, section, section.name, vault);

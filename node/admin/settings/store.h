@@ -31,6 +31,10 @@ struct StoredSection {
 // Includes removed sections, but none that only a later release knows.
 [[nodiscard]] std::vector<ConfigSection> stored_sections(const crdt::Document& document);
 
+// Needs no secret.
+[[nodiscard]] bool is_stored_section_set(const crdt::Document& document,
+                                         const ConfigSection& section);
+
 [[nodiscard]] StoredSection read_stored_section(const crdt::Document& document,
                                                 const ConfigSection& section,
                                                 const slack::Vault& vault);

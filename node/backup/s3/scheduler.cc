@@ -13,7 +13,7 @@
 
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
-#include "node/picture/memory_file.h"
+#include "node/process/memory_file.h"
 
 namespace node {
 namespace {
@@ -76,9 +76,7 @@ crdt::Result<void> BackupScheduler::spawn() {
   input.append(encode_backup_job(job_));
   if (input.error() != 0) return crdt::Error(std::strerror(input.error()));
   std::array<int, 2> ends{};
-  if (::lseek(input.descriptor(), 0, SEEK_SET) != 0 || ::pipe2(ends.data(), O_CLOEXEC) != 0) {
-    return crdt::Error(std::strerror(errno));
-  }
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return crdt::Error(std::strerror(errno));
   pipe_.assign(ends[0]);
   auto process = ChildProcess::spawn(
       program_,

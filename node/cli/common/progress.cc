@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <iostream>
 
-#include "node/cli/common/status_table.h"
+#include "node/core/display_text.h"
 #include "node/os/clock.h"
 
 namespace node::cli {

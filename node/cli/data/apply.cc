@@ -33,16 +33,6 @@ struct ApplyOptions {
   bool json = false;
 };
 
-crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
-  constexpr std::size_t kFileMebibytesMax = 16;  // With comments, and perhaps in UTF-16.
-  auto parsed = read_edited_file(path, kFileMebibytesMax);
-  if (!parsed) return parsed;
-  if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
-  if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
-  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 20) +
-                     " MiB of JSON; split it into several files");
-}
-
 // Without the leading "$.".
 std::string shown_path(const nlohmann::json& path) {
   return escape_control(path.get<std::string>().substr(2));
@@ -135,6 +125,16 @@ int run_apply(ApplyOptions options) {
 }
 
 }  // namespace
+
+crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
+  constexpr std::size_t kFileMebibytesMax = 16;  // With comments, and perhaps in UTF-16.
+  auto parsed = read_edited_file(path, kFileMebibytesMax);
+  if (!parsed) return parsed;
+  if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
+  if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
+  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 20) +
+                     " MiB of JSON; split it into several files");
+}
 
 void add_apply(CLI::App& app, Action& action) {
   const auto options = std::make_shared<ApplyOptions>();

@@ -1,6 +1,9 @@
 // The subcommands that read and change the cluster's data.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
 #include "node/cli/common/command.h"
 
 namespace node::cli {
@@ -29,5 +32,8 @@ void add_alert_answers(CLI::App& alerts, Action& action);
 void add_config_dump(CLI::App& config, Action& action);
 void add_config_watch(CLI::App& config, Action& action);
 void add_ir_resolve(CLI::App& ir, Action& action);
+
+// Reads a file for `muster apply`, and checks its size.
+[[nodiscard]] crdt::Result<nlohmann::json> read_apply_file(const std::string& path);
 
 }  // namespace node::cli

@@ -9,6 +9,7 @@
 #include "node/cli/common/slack_request.h"
 #include "node/cli/diagnose/commands.h"
 #include "node/os/named_file.h"
+#include "slack/base/text/comma_list.h"
 
 namespace node::cli {
 namespace {
@@ -51,12 +52,6 @@ crdt::Result<void> check_ids(const SlashCommand& command) {
   return {};
 }
 
-std::string joined(const std::vector<std::string>& words) {
-  std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + word;
-  return line;
-}
-
 // Splits a line such as "/ir add x" into the command and its text.
 crdt::Result<void> split(const std::string& line, SlashCommand& command) {
   if (!line.starts_with('/') || line.size() < 2) {
@@ -80,7 +75,8 @@ crdt::Result<Prepared> prepare(SlackOptions& options) {
   const auto secret = read_first_line(options.secret_file);
   if (!secret) return secret.error();
   if (auto good = check_ids(options.command); !good) return good.error();
-  if (auto done = split(joined(options.words), options.command); !done) return done.error();
+  if (auto done = split(slack::space_list(options.words), options.command); !done)
+    return done.error();
   if (options.command.user_name.empty()) options.command.user_name = options.command.user_id;
   if (options.command.trigger_id.empty()) options.command.trigger_id = fresh_trigger_id();
   HttpCall call = signed_call(options.command, *secret);

@@ -3,7 +3,6 @@
 // program, which parses the line and also answers --help and shell completion for it.
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +10,7 @@
 
 #include "crdt/base/result.h"
 #include "node/cli/common/command.h"
+#include "node/process/programs.h"
 
 namespace node::cli {
 
@@ -36,12 +36,6 @@ CLI::App* add_external(CLI::App& app, const ExternalCommand& command);
 // Returns an exit code only if the program cannot be started.
 [[nodiscard]] int exec_external(const ExternalCommand& command,
                                 const std::vector<std::string>& words);
-
-// Returns an empty path if /proc is not mounted.
-[[nodiscard]] std::filesystem::path running_program();
-
-// Looks beside the running program, then where the package installs programs.
-[[nodiscard]] crdt::Result<std::string> find_muster_program(const std::string& name);
 
 // For the other programs: returns the `muster` that started this one, or else the one that was
 // installed with it.

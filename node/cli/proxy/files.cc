@@ -27,10 +27,6 @@ constexpr std::string_view kBridgePort = "7180";
 constexpr std::string_view kHaproxyTls =
     " ssl crt /etc/haproxy/muster.pem ssl-min-ver TLSv1.2 alpn h2,http/1.1";
 
-std::string spaced(const Texts& texts) {
-  return texts | std::views::join_with(' ') | std::ranges::to<std::string>();
-}
-
 bool is_https_url(const std::string& url) { return url.starts_with("https://"); }
 std::string name_in_url(const std::string& url) {
   return std::string(slack::authority_of_url(url));
@@ -63,7 +59,10 @@ nlohmann::json caddy_list(const char* name, const char* comment, auto&& servers)
     slack.push_back(server.slack);
     admin.push_back(server.admin);
   }
-  return {{"list", name}, {"comment", comment}, {"slack", spaced(slack)}, {"admin", spaced(admin)}};
+  return {{"list", name},
+          {"comment", comment},
+          {"slack", ::slack::space_list(slack)},
+          {"admin", ::slack::space_list(admin)}};
 }
 
 // Adds the lists of servers, and which of them each kind of caller may use.
@@ -106,7 +105,7 @@ nlohmann::json haproxy_server(const ProxyLayout& layout, const ProxyServer& serv
   const std::string name = is_proxy ? name_in_url(server.url) : server.peers.front();
   const std::string proxy = is_proxy ? host_in_url(server.url) + port_in_url(server.url) : "";
   return {{"name", name},
-          {"peer_names", spaced(server.peers)},
+          {"peer_names", ::slack::space_list(server.peers)},
           {"slack", is_proxy ? proxy : server.slack},
           {"admin", is_proxy ? proxy : server.admin},
           {"options", haproxy_server_options(layout, server)},

@@ -94,8 +94,7 @@ std::string url_of_site(const std::vector<PlacedPeer>& peers, const std::string&
 }
 
 std::string why_left_out(const PlacedPeer& peer, const Place& own) {
-  if (peer.place.admin_listen.empty())
-    return "it has not said where it listens. Start it, or upgrade it";
+  if (!peer.place.is_known()) return "it has not said where it listens. Start it, or upgrade it";
   if (peer.place.site != own.site) {
     return "its site has no HTTPS address. Set its site.name and site.url, or name a private "
            "network with its listeners after --private";

@@ -19,6 +19,7 @@
 #include "slack/base/json/read_value.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/console_path.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/contacts/provider.h"
 
 namespace node::cli {
@@ -54,8 +55,19 @@ Parsed parse_sender_address(std::string_view text) {
 Parsed parse_provider_choice(std::string_view typed) {
   std::string word = slack::to_lower(slack::trim(typed));
   std::erase(word, '-');
-  if (word == "email" || word == "ntfy") return word;
-  return crdt::Error("expected email or ntfy");
+  if (word == "pushover" || word == "twilio" || word == "email" || word == "ntfy") return word;
+  return crdt::Error("expected pushover, twilio, email or ntfy");
+}
+
+Parsed parse_twilio_account(std::string_view typed) {
+  const std::string sid(slack::trim(typed));
+  if (sid.starts_with("AC") && slack::is_name(sid)) return sid;
+  return crdt::Error("expected the SID that starts with AC");
+}
+
+Parsed parse_twilio_number(std::string_view text) {
+  return slack::parse_input(slack::json_text(std::string(text)),
+                            slack::oncall::find_provider("sms")->read_address);
 }
 
 // Returns the answer in `value`, unless that is already set.
@@ -83,14 +95,52 @@ crdt::Result<void> ask_for_mail_server(PagingRequest& request) {
   return {};
 }
 
-crdt::Result<void> ask_for_provider(PagingRequest& request, std::ostream& out) {
-  out << "\nMuster can page by e-mail, or through the ntfy app. docs/guides/providers.md adds\n"
-         "calls, texts, Pushover and Telegram.\n"
+// `place` is that of the secret, such as "/paging/pushover/token". `file` is used if the cluster
+// does not get it.
+crdt::Result<void> ask_for_secret(const std::string& question, const std::string& place,
+                                  const std::string& file, SetupDir& dir) {
+  for (int answers = 0; answers < kAnswersMax; ++answers) {
+    const auto typed = prompt_secret(question);
+    if (!typed) return typed.error();
+    const std::string secret(slack::trim(*typed));
+    if (!slack::is_name(secret)) {
+      reject_answer("expected one word of letters and digits");
+    } else if (dir.shares(place)) {
+      dir.set(place, secret);
+      return {};
+    } else {
+      dir.set(place + "_file", file);
+      return replace_file(dir.path() + '/' + file, secret + '\n');
+    }
+  }
+  return too_many_answers();
+}
+
+crdt::Result<void> ask_for_twilio(SetupDir& dir) {
+  const auto account = ask_until_valid("Twilio's account SID", parse_twilio_account, false);
+  if (!account) return account.error();
+  const auto number =
+      ask_until_valid("Your Twilio number, such as +15005550006", parse_twilio_number, false);
+  if (!number) return number.error();
+  dir.set("/paging/twilio/account_sid", *account);
+  dir.set("/paging/twilio/from", *number);
+  return ask_for_secret("Auth token", "/paging/twilio/auth_token", "twilio-token", dir);
+}
+
+// Sets up Pushover or Twilio at once, and leaves the others in `request`.
+crdt::Result<void> ask_for_provider(PagingRequest& request, SetupDir& dir, std::ostream& out) {
+  out << "\nPushover's app, and Twilio's texts and calls, can ring a muted phone. E-mail and the\n"
+         "ntfy app cannot. docs/guides/providers.md has these and more.\n"
       << std::flush;
   std::string choice;
-  auto done = ask_into(choice, "Page by email or ntfy? (Enter to decide later)",
+  auto done = ask_into(choice, "Page by pushover, twilio, email or ntfy? (Enter to decide later)",
                        parse_provider_choice, true);
   if (!done || choice.empty()) return done;
+  request.has_asked = true;
+  if (choice == "twilio") return ask_for_twilio(dir);
+  if (choice == "pushover")
+    return ask_for_secret("Token of your application at pushover.net", "/paging/pushover/token",
+                          "pushover-token", dir);
   if (choice == "email") return ask_for_mail_server(request);
   done = ask_into(request.ntfy_url, "ntfy server (Enter for https://ntfy.sh)", parse_web_url, true);
   if (request.ntfy_url.empty()) request.ntfy_url = "https://ntfy.sh";
@@ -147,9 +197,10 @@ std::string public_console_url(const SetupDir& dir) {
 crdt::Result<void> set_up_paging(PagingRequest request, bool asks, SetupDir& dir,
                                  std::ostream& out) {
   if (asks && request.smtp_url.empty() && request.ntfy_url.empty() && !dir.has_provider()) {
-    if (const auto done = ask_for_provider(request, out); !done) return done;
+    if (const auto done = ask_for_provider(request, dir, out); !done) return done;
   }
-  const bool has_links = !request.smtp_url.empty() || !request.ntfy_url.empty();
+  const bool has_links =
+      request.has_asked || !request.smtp_url.empty() || !request.ntfy_url.empty();
   if (asks && has_links && request.console_url.empty() && public_console_url(dir).empty()) {
     out << "\nThe links in pages must work on a phone, so they need an HTTPS URL that forwards to\n"
         << dir.setting("/admin/listen") << ".\n"

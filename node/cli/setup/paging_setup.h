@@ -19,6 +19,7 @@ struct PagingRequest {
   std::string smtp_password_file;
   std::string smtp_password;  // Read from that file before root privileges are dropped.
   std::string ntfy_url;
+  bool has_asked = false;  // A provider was chosen at the prompt.
 };
 
 void add_paging_options(CLI::App& command, PagingRequest& request);

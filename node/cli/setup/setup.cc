@@ -105,6 +105,8 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   step() << "Test " << (plan.has_slack ? "Slack, " : "")
          << "the public address and paging:\n       " << sudo << "muster selftest"
          << commands.config << "\n";
+  step() << "See who would be woken if a site or a provider failed:\n       " << sudo
+         << "muster rehearse" << commands.config << "\n";
   const std::string key = options.peer.operator_dir + "/operator.key";
   const bool name_key = !options.peer.operator_dir.empty() && key != commands.default_key;
   step() << "To add a peer, run this here, then muster join on its machine:\n       " << sudo

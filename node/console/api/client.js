@@ -81,6 +81,40 @@ function localize(key, value) {
 /** @param {string} text */
 const parseResponse = (text) => JSON.parse(text, text.includes(" UTC") ? localize : undefined);
 
+/** @param {Response} response */
+const jsonOf = (response) =>
+  response
+    .text()
+    .then(parseResponse)
+    .catch(() => null);
+
+/**
+ * Returns a successful response, or throws an ApiError.
+ * @param {string} method
+ * @param {string} path
+ * @param {{query?: Query, body?: object, key?: string, signal: AbortSignal}} options
+ */
+async function respond(method, path, { query, body, key, signal }) {
+  const headers = new Headers({ "X-Muster-CSRF": "1" });
+  if (body) headers.set("Content-Type", "application/json");
+  if (key) headers.set("Idempotency-Key", key);
+  const response = await fetch(apiUrl(path, query), {
+    method,
+    headers,
+    body: body && JSON.stringify(body),
+    cache: "no-store",
+    signal,
+  }).catch(() => null);
+  if (!response) throw new ApiError(0, "Muster did not answer");
+  if (response.ok) return response;
+  const json = await jsonOf(response);
+  if (response.status === 401 && !["/session", "/sign-in"].includes(path)) {
+    apiEvents.dispatchEvent(new Event("unauthorized"));
+  }
+  const message = `${json?.error ?? `the server answered ${response.status}`}`;
+  throw new ApiError(response.status, message, json?.buttons);
+}
+
 /**
  * Returns the response's JSON, or throws an ApiError.
  * @param {string} method
@@ -89,30 +123,34 @@ const parseResponse = (text) => JSON.parse(text, text.includes(" UTC") ? localiz
  *   [options]
  * @returns {Promise<any>}
  */
-export async function request(method, path, { query, body, key, signal, timeoutMs } = {}) {
-  const headers = new Headers({ "X-Muster-CSRF": "1" });
-  if (body) headers.set("Content-Type", "application/json");
-  if (key) headers.set("Idempotency-Key", key);
+export async function request(method, path, { signal, timeoutMs, ...options } = {}) {
   const timeout = AbortSignal.timeout(timeoutMs ?? TIMEOUT_MS);
-  const response = await fetch(apiUrl(path, query), {
-    method,
-    headers,
-    body: body && JSON.stringify(body),
-    cache: "no-store",
-    signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
-  }).catch(() => null);
-  if (!response) throw new ApiError(0, "Muster did not answer");
-  const json = await response
-    .text()
-    .then(parseResponse)
-    .catch(() => null);
-  if (response.ok && json) return json;
-  if (response.ok) throw new ApiError(0, "Muster's answer was incomplete");
-  if (response.status === 401 && !["/session", "/sign-in"].includes(path)) {
-    apiEvents.dispatchEvent(new Event("unauthorized"));
+  const either = signal ? AbortSignal.any([signal, timeout]) : timeout;
+  const json = await jsonOf(await respond(method, path, { ...options, signal: either }));
+  if (json) return json;
+  throw new ApiError(0, "Muster's answer was incomplete");
+}
+
+/**
+ * Posts a request whose response is a stream of server-sent events, and yields each with its JSON.
+ * It ends with the stream, also if that breaks.
+ * @param {string} path
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<{name: string, data: any}>}
+ */
+export async function* postForEvents(path, signal) {
+  const { body } = await respond("POST", path, { body: {}, signal });
+  const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
+  for (let rest = ""; ; ) {
+    const part = await reader?.read().catch(() => null);
+    if (!part || part.done) return;
+    const events = (rest + part.value).split("\n\n");
+    rest = events.pop() ?? "";
+    for (const event of events) {
+      const [, name, data] = /^event: (\w+)\ndata: (.*)$/s.exec(event) ?? [];
+      if (name) yield { name, data: JSON.parse(data) };
+    }
   }
-  const message = `${json?.error ?? `the server answered ${response.status}`}`;
-  throw new ApiError(response.status, message, json?.buttons);
 }
 
 /**

@@ -45,6 +45,7 @@ export function actionEntries(settings) {
       "holiday vacation absence sick cover",
     ],
     [isOperator, "person", "Set up a team", "/on-call/start", "new add get started"],
+    [isOperator, "calendar", "Rehearse", "/on-call/rehearsal", "who is woken failure outage test"],
     [true, "keyboard", "Keyboard shortcuts", showShortcuts, "keys help"],
   ];
   return all

@@ -1,6 +1,8 @@
 #include "node/demo/harness/phone.h"
 
+#include <exception>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
@@ -9,12 +11,14 @@ namespace node::cli {
 namespace {
 
 constexpr std::size_t kPushesShownMax = 20;
-constexpr std::size_t kPostsKeptMax = 10'000;
 
 }  // namespace
 
 DemoPhone::DemoPhone()
-    : responder_(io_, [this](const HttpRequest& request) { return answer(request); }) {}
+    : responder_(io_, [this](const HttpRequest& request) { return answer(request); }),
+      mail_(io_, [this](const std::string& to, const std::string& message) {
+        return pass_on({.body = message, .mail = slack::MailEnvelope{.to = to}}).status;
+      }) {}
 
 crdt::Result<std::unique_ptr<DemoPhone>> DemoPhone::open() {
   std::unique_ptr<DemoPhone> phone(new DemoPhone());
@@ -22,6 +26,9 @@ crdt::Result<std::unique_ptr<DemoPhone>> DemoPhone::open() {
   const auto address = phone->responder_.listen();
   if (!address) return address.error();
   phone->url_ = "http://" + *address;
+  const auto mail_address = phone->mail_.listen();
+  if (!mail_address) return mail_address.error();
+  phone->mail_url_ = "smtp://" + *mail_address;
   phone->thread_ = std::thread([&io = phone->io_] { io.run(); });
   return phone;
 }
@@ -36,15 +43,20 @@ std::vector<DemoPhone::Push> DemoPhone::pushes() const {
   return {pushes_.begin(), pushes_.end()};
 }
 
-std::vector<PhonePost> DemoPhone::posts() const {
+void DemoPhone::with_network(const std::function<void(PhoneNetwork&)>& action) {
   const std::lock_guard lock(mutex_);
-  return {posts_.begin(), posts_.end()};
+  action(network_);
 }
 
-void DemoPhone::record(const HttpRequest& request) {
+// Any local program can connect, and the fakes expect what a peer sends.
+slack::HttpResult DemoPhone::pass_on(slack::HttpCall call) {
+  const int refusal = call.mail ? 554 : 400;
   const std::lock_guard lock(mutex_);
-  posts_.push_back({read_clock().wall, request.target, request.body});
-  if (posts_.size() > kPostsKeptMax) posts_.pop_front();
+  try {
+    return network_.serve(std::move(call), read_clock().wall);
+  } catch (const std::exception&) {
+    return {refusal};
+  }
 }
 
 void DemoPhone::dismiss(const std::string& id) {
@@ -52,23 +64,31 @@ void DemoPhone::dismiss(const std::string& id) {
   std::erase_if(pushes_, [&](const Push& push) { return push.id == id; });
 }
 
+// A path that names no fake takes any request.
 HttpAnswer DemoPhone::answer(const HttpRequest& request) {
-  constexpr std::string_view kClear = "/clear";
+  slack::HttpResult result{200};
+  if (!request.origin.empty()) {
+    result = {400};
+  } else if (request.target.contains(".test/")) {
+    result = pass_on(
+        {request.target, {{"Authorization", request.authorization}}, request.body, request.method});
+  }
+  if (result.status == 200) show_push(request);
   HttpAnswer response;
-  response.status = 200;
+  response.status = result.status;
+  response.body = std::move(result.body);
+  return response;
+}
+
+void DemoPhone::show_push(const HttpRequest& request) {
+  constexpr std::string_view kClear = "/clear";
   if (request.method == "PUT" && request.target.ends_with(kClear)) {
     const std::string path = request.target.substr(0, request.target.size() - kClear.size());
-    dismiss(path.substr(path.rfind('/') + 1));
-    return response;
+    return dismiss(path.substr(path.rfind('/') + 1));
   }
   const nlohmann::json body = slack::parse_json(request.body).value_or(nullptr);
   const nlohmann::json& actions = slack::child(body, "actions");
-  if (!request.origin.empty() || !body.is_object()) {
-    response.status = 400;
-    return response;
-  }
-  record(request);
-  if (!actions.is_array() || actions.empty()) return response;  // A notice is not shown.
+  if (!actions.is_array() || actions.empty()) return;  // A notice is not shown.
   Push push{slack::string_at(body, "sequence_id"), slack::string_at(body, "topic"),
             slack::string_at(body, "title"), slack::string_at(body, "message"),
             slack::string_at(actions.front(), "url")};
@@ -76,7 +96,6 @@ HttpAnswer DemoPhone::answer(const HttpRequest& request) {
   const std::lock_guard lock(mutex_);
   pushes_.push_front(std::move(push));
   if (pushes_.size() > kPushesShownMax) pushes_.pop_back();
-  return response;
 }
 
 }  // namespace node::cli

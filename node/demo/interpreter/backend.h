@@ -5,13 +5,16 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
-#include <vector>
+#include <utility>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "node/core/effects.h"
 #include "node/core/event.h"
+#include "node/demo/interpreter/phone_network.h"
 #include "node/demo/language/situation.h"
 #include "slack/fake/web_api.h"
 
@@ -40,7 +43,8 @@ class ChatBackend {
   [[nodiscard]] virtual std::map<std::string, std::string> photos() = 0;
 
   [[nodiscard]] virtual Done require_running(int peer) = 0;
-  // Waits for the response. An admin request without a credential is the operator's.
+  // Waits for the response. An admin request is the operator's, unless it has a credential or
+  // comes from a browser.
   [[nodiscard]] virtual crdt::Result<HttpReply> send(int peer, HttpRequest request) = 0;
 
   [[nodiscard]] Done require_slack();
@@ -49,13 +53,6 @@ class ChatBackend {
                                          std::chrono::milliseconds timeout);
   // Waits until `view` has not changed for kLull, unless it keeps changing.
   void await_lull(const std::function<std::string()>& view);
-};
-
-// A request to the server of the fake phones.
-struct PhonePost {
-  crdt::WallTime at;
-  std::string target;
-  std::string body;
 };
 
 // The interpreter asks only for changes that Situation::after() allows.
@@ -71,6 +68,13 @@ class ClusterBackend : public ChatBackend {
   [[nodiscard]] virtual Done set_clock(int peer, std::chrono::seconds ahead) = 0;
   [[nodiscard]] virtual Done set_disk_full(int peer, bool is_full) = 0;
   [[nodiscard]] virtual Done set_slack_down(bool is_down) = 0;
+  // Names the peers' site. Its loss concerns only its address, because control() ends the peers.
+  [[nodiscard]] virtual Done set_site(const std::string& name, const SiteSituation& site) = 0;
+  // Gives the peers a provider, through `peer` if it takes a request. `form` has the settings.
+  [[nodiscard]] virtual Done set_provider(int peer, const std::string& name,
+                                          const nlohmann::json& form) = 0;
+  // Drains or activates `member` through `peer`, with the operator's key.
+  [[nodiscard]] virtual Done set_draining(int peer, int member, bool is_draining) = 0;
   // Joins a new peer, and does not start it.
   [[nodiscard]] virtual Done join(int peer, int sponsor) = 0;
   // Changes the roster, and does not stop the leaver.
@@ -79,9 +83,18 @@ class ClusterBackend : public ChatBackend {
   // Whether one of Slack's events is on its way to a peer.
   [[nodiscard]] virtual bool is_sending_events() = 0;
   [[nodiscard]] virtual std::string status_page_url() = 0;
-  // The peers use this server for ntfy.
+  // The servers of the fake providers.
   [[nodiscard]] virtual std::string phones_url() = 0;
-  [[nodiscard]] virtual std::vector<PhonePost> phone_posts() = 0;  // Oldest first.
+  [[nodiscard]] virtual std::string mail_url() = 0;
+  virtual void with_phones(const std::function<void(PhoneNetwork&)>& action) = 0;
+
+  // What happens by itself while time passes. It returns when it is due again, and must not pause.
+  using Routine = std::function<std::optional<crdt::Instant>()>;
+  void set_routine(Routine routine) { routine_ = std::move(routine); }
+  std::optional<crdt::Instant> run_routine() { return routine_ ? routine_() : std::nullopt; }
+
+ private:
+  Routine routine_;
 };
 
 // Returns the request in which Slack sends an event, a command or an interaction, signed now.

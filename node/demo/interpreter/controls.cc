@@ -62,7 +62,17 @@ struct ControlReport {
     return "the disk of " + name_of(line.peer) + (line.is_full ? " is full" : " has room");
   }
   std::string operator()(const OutageLine& line) const {
-    return line.down ? "Slack is down" : "Slack is up";
+    return (line.provider == kSlackProvider ? "Slack" : line.provider) +
+           (line.down ? " is down" : " is up");
+  }
+  std::string operator()(const SiteOutageLine& line) const {
+    return crdt::concat("the site ", line.name, line.down ? " is down" : " is up", ", with ",
+                        side_text(now.sites.at(line.name).peers));
+  }
+  std::string operator()(const HeartbeatLine& line) const {
+    if (line.job == HeartbeatLine::Job::kStops) return line.name + " sends no more beats";
+    return line.name + (line.job == HeartbeatLine::Job::kFails ? " reports failures" : " beats") +
+           (line.peer == 0 ? "" : ", only to " + name_of(line.peer));
   }
   std::string operator()(const AddPeerLine& line) const {
     return name_of(now.peers) + " has joined through " + name_of(line.peer);
@@ -138,17 +148,12 @@ crdt::Result<std::string> DemoControls::perform(const DemoLine& line) {
     done = backend_.join(next->peers, addition->peer);
     if (done) now_.peer(++now_.peers).condition = PeerCondition::kDown;
   }
-  const auto* control = std::get_if<PeerLine>(&line);
-  if (done) done = change_to(*next, control != nullptr ? control->action : PeerAction::kKill);
+  PeerAction ending = is_line<SiteOutageLine>(line) ? PeerAction::kPowerOff : PeerAction::kKill;
+  if (const auto* control = std::get_if<PeerLine>(&line)) ending = control->action;
+  if (done) done = change_to(*next, ending);
   if (!done) return done.error();
   now_ = *next;
   return std::visit(ControlReport{now_}, line);
-}
-
-crdt::Result<void> DemoControls::end_faults() {
-  now_.section = Situation::Section::kSteps;
-  const auto report = perform(FinallyLine{});
-  return report ? Done() : report.error();
 }
 
 // Records each change as it succeeds.
@@ -163,8 +168,18 @@ DemoControls::Done DemoControls::change_to(const Situation& next, PeerAction end
     if (Done changed = change_peer(peer, next.peer(peer), ending); !changed) return changed;
     now_.peer(peer) = next.peer(peer);
   }
-  if (now_.is_slack_down == next.is_slack_down) return {};
-  return backend_.set_slack_down(next.is_slack_down);
+  return change_outages(next);
+}
+
+DemoControls::Done DemoControls::change_outages(const Situation& next) {
+  for (const auto& [name, site] : next.sites) {
+    if (now_.sites.contains(name) && now_.sites.at(name) == site) continue;
+    if (Done changed = backend_.set_site(name, site); !changed) return changed;
+  }
+  backend_.with_phones([&](PhoneNetwork& phones) { phones.set_down(next.providers_down); });
+  const bool is_slack_down = next.providers_down.contains(kSlackProvider);
+  if (now_.providers_down.contains(kSlackProvider) == is_slack_down) return {};
+  return backend_.set_slack_down(is_slack_down);
 }
 
 DemoControls::Done DemoControls::change_peer(int peer, const PeerSituation& next,

@@ -1,5 +1,5 @@
-// Performs the lines that change the cluster: its links, processes, disks, clocks and members, and
-// Slack's outages. The prompt and the browser page share one instance.
+// Performs the lines that change the cluster: its links, processes, disks, clocks, sites and members,
+// and the outages of providers. The prompt and the browser page share one instance.
 #pragma once
 
 #include <chrono>
@@ -12,7 +12,7 @@ namespace node::cli {
 
 [[nodiscard]] inline bool is_control_line(const DemoLine& line) {
   return is_line<CutLine, HealLine, PartitionLine, LatencyLine, PeerLine, ClockLine, DiskLine,
-                 OutageLine, AddPeerLine, RemovePeerLine, FinallyLine>(line);
+                 OutageLine, SiteOutageLine, AddPeerLine, RemovePeerLine, FinallyLine>(line);
 }
 
 class DemoControls {
@@ -21,7 +21,7 @@ class DemoControls {
   static constexpr std::chrono::seconds kSettleWithin{30};
 
   // REQUIRES that this many peers run.
-  DemoControls(ClusterBackend& backend, int peers) : backend_(backend) { now_.peers = peers; }
+  DemoControls(ClusterBackend& backend, int peers) : backend_(backend), now_(peers) {}
 
   [[nodiscard]] const Situation& situation() const { return now_; }
   [[nodiscard]] Cast& cast() { return now_.cast; }
@@ -33,8 +33,8 @@ class DemoControls {
   [[nodiscard]] int peer_named_in(const std::string& link);
   // Call this for every line. For a control line, returns a sentence that says what happened.
   [[nodiscard]] crdt::Result<std::string> perform(const DemoLine& line);
-  // Like the line `finally`, but possible at any time.
-  [[nodiscard]] crdt::Result<void> end_faults();
+  // Lets the line `finally` follow, even if there has been one.
+  void allow_finally() { now_.section = Situation::Section::kSteps; }
 
   // Waits until the peers have noticed every fault, and those that are linked have equal states.
   [[nodiscard]] crdt::Result<void> settle();
@@ -47,6 +47,7 @@ class DemoControls {
   // A real process can also be ended from outside.
   void notice_exits();
   [[nodiscard]] Done change_to(const Situation& next, PeerAction ending);
+  [[nodiscard]] Done change_outages(const Situation& next);
   [[nodiscard]] Done change_peer(int peer, const PeerSituation& next, PeerAction ending);
   [[nodiscard]] Done settled(bool& are_ready);
 

@@ -9,15 +9,6 @@
 
 namespace node::cli {
 
-struct PhoneMessage {
-  crdt::WallTime at;
-  std::string person;   // Or "room NAME".
-  std::string contact;  // The kind, such as "sms". Empty for a room.
-  std::string title;
-  bool rings = false;
-  std::string link{};  // The path that acknowledges it, if it is a page.
-};
-
 class Phones {
  public:
   explicit Phones(ClusterBackend& backend) : backend_(backend) {}
@@ -25,7 +16,7 @@ class Phones {
   void set_zone(std::string zone) { zone_ = std::move(zone); }
 
   [[nodiscard]] std::vector<PhoneMessage> messages() const;  // Oldest first.
-  // "ann was woken by sms at 03:00:02: Disk full"
+  // "Sat 9 Jan  ann was woken by sms at 03:00:02: Disk full"
   [[nodiscard]] std::string sentence_for(const PhoneMessage& message) const;
   // An empty `person` selects everyone.
   [[nodiscard]] std::string draw(const std::string& person) const;

@@ -12,12 +12,15 @@ DemoSession::DemoSession(ClusterBackend& backend, int peers, SettingsReader read
     : backend_(backend),
       is_script_(output.is_script),
       controls_(backend, peers),
-      operator_(backend, controls_.cast(), std::move(read_settings)),
-      chat_(backend, personas_, output) {}
+      operator_(backend, controls_.situation(), controls_.cast(), std::move(read_settings)),
+      chat_(backend, personas_, output) {
+  backend.set_routine([this] { return heartbeats_.send_due(); });
+}
 
-DemoSession::Done DemoSession::set_up(crdt::WallTime today) {
+DemoSession::Done DemoSession::set_up(crdt::WallTime today, const Situation& start) {
+  if (!start.has_samples) return {};
   const Done applied = set_up_samples({backend_, 1}, backend_.status_page_url(), today);
-  const Done connected = personas_.set_up();
+  const Done connected = start.has_provider(1, kSlackProvider) ? personas_.set_up() : Done();
   return applied ? connected : applied;
 }
 
@@ -41,7 +44,8 @@ DemoSession::Done DemoSession::perform(std::string_view text) {
 }
 
 DemoSession::Done DemoSession::prepare_for(DemoLine& line) {
-  if (!is_script_ || is_line<BlankLine, ExpectLine, PeersLine, BeginLine>(line)) return {};
+  if (!is_script_ || is_head_line(line) || is_line<BlankLine, ExpectLine, SiteLine>(line))
+    return {};
   // A fault does not wait, so that it can interrupt a page.
   const bool reacts = address_in(line) != nullptr || is_line<ChannelLine>(line);
   const bool seeks_channel = is_line<ChannelLine>(line) && std::get<ChannelLine>(line).is_prefix;
@@ -60,7 +64,8 @@ DemoSession::Done DemoSession::prepare_for(DemoLine& line) {
 
 void DemoSession::await_messages() {
   backend_.await_lull([this] {
-    std::size_t count = backend_.phone_posts().size();
+    std::size_t count = 0;
+    backend_.with_phones([&](const PhoneNetwork& phones) { count = phones.messages().size(); });
     backend_.with_slack(
         [&](ChatBackend::Workspace& workspace) { count += workspace.posted().size(); });
     return std::to_string(count);
@@ -90,12 +95,17 @@ DemoSession::Done DemoSession::perform_parsed(DemoLine line) {
   if (is_line<ShowChannelLine>(line)) last_address_.user = chat_.user();
   if (const auto* direct = std::get_if<DirectLine>(&line))
     last_address_.user = direct->user.value_or(chat_.user());
+  if (const auto* beat = std::get_if<HeartbeatLine>(&line)) {
+    if (Done declared = heartbeats_.require_declared(beat->name); !declared) return declared;
+  }
   if (observer_) observer_(line);
   const auto report = controls_.perform(line);
   if (!report) return report.error();
   if (!report->empty()) chat_.answers().print_remark(*report);
   if (is_balanced) chat_.answers().print_remark("the balancer chose " + name_of(to->peer));
-  return std::visit([this](const auto& one) { return this->perform_one(one); }, line);
+  Done done = std::visit([this](const auto& one) { return this->perform_one(one); }, line);
+  if (done && is_line<ApplyLine, ApiLine>(line)) heartbeats_.learn_from(to->peer);
+  return done;
 }
 
 DemoSession::Done DemoSession::answer_with(const crdt::Result<std::string>& report) {
@@ -116,6 +126,17 @@ DemoSession::Done DemoSession::perform_one(const AlertLine& line) {
   }
   has_fresh_alert_ = true;
   return answer_with(alerts_.perform(line, !operator_.has_own_routes()));
+}
+
+DemoSession::Done DemoSession::perform_one(const HeartbeatLine& line) {
+  heartbeats_.restart(line.name);
+  has_fresh_alert_ |= line.job == HeartbeatLine::Job::kFails;
+  return {};
+}
+
+DemoSession::Done DemoSession::perform_one(const FinallyLine&) {
+  heartbeats_.restart_all();
+  return {};
 }
 
 DemoSession::Done DemoSession::perform_one(const AnswerLine& line) {

@@ -10,6 +10,7 @@
 #include "node/demo/interpreter/alerts.h"
 #include "node/demo/interpreter/chat_session.h"
 #include "node/demo/interpreter/controls.h"
+#include "node/demo/interpreter/heartbeats.h"
 #include "node/demo/interpreter/operator_lines.h"
 #include "node/demo/interpreter/personas.h"
 #include "node/demo/interpreter/phones.h"
@@ -23,14 +24,23 @@ class DemoSession {
   // Adds the sample users to the fake Slack, so construct it before the peers start.
   DemoSession(ClusterBackend& backend, int peers, SettingsReader read_settings,
               const OutputOptions& output);
+  DemoSession(const DemoSession&) = delete;
+  DemoSession& operator=(const DemoSession&) = delete;
+  ~DemoSession() { backend_.set_routine(nullptr); }
 
-  // Applies the sample settings and personas. Ann's turn on call begins on the day of `today`.
-  [[nodiscard]] Done set_up(crdt::WallTime today);
+  // Applies the sample settings and personas, as far as `start` has them. Ann's turn on call begins
+  // on the day of `today`.
+  [[nodiscard]] Done set_up(crdt::WallTime today, const Situation& start = {});
 
   // In a script, this first waits for the peers to settle. It does not print the line itself.
   [[nodiscard]] Done perform(std::string_view text);
   // Does not wait.
   [[nodiscard]] Done perform_parsed(DemoLine line);
+  // Like the line `finally`, but possible at any time.
+  [[nodiscard]] Done end_faults() {
+    controls_.allow_finally();
+    return perform_parsed(FinallyLine{});
+  }
 
   // `observer` sees each line just before it is performed, when its peer has been chosen.
   void observe(std::function<void(const DemoLine&)> observer) { observer_ = std::move(observer); }
@@ -53,6 +63,8 @@ class DemoSession {
   [[nodiscard]] Done perform_one(const Line& line);
   [[nodiscard]] Done perform_one(const BeginLine& line);
   [[nodiscard]] Done perform_one(const AlertLine& line);
+  [[nodiscard]] Done perform_one(const HeartbeatLine& line);
+  [[nodiscard]] Done perform_one(const FinallyLine&);
   [[nodiscard]] Done perform_one(const AnswerLine& line);
   [[nodiscard]] Done perform_one(const PhoneLine& line);
   [[nodiscard]] Done perform_one(const PhonesLine&) { return perform_one(PhoneLine{""}); }
@@ -67,6 +79,7 @@ class DemoSession {
   DemoControls controls_;
   DemoPersonas personas_{backend_, controls_.cast()};
   DemoAlerts alerts_{backend_};
+  DemoHeartbeats heartbeats_{backend_, controls_.situation()};
   Phones phones_{backend_};
   OperatorLines operator_;
   ChatSession chat_;

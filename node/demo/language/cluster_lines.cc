@@ -60,6 +60,13 @@ crdt::Result<int> take_peer(VerbInput& in, std::string_view example) {
 
 }  // namespace
 
+crdt::Result<PeerSet> read_peer_set(std::string_view text, int peers) {
+  const auto sides = read_sides(std::string(text), peers);
+  if (!sides) return sides.error();
+  if (sides->size() == 1) return sides->front();
+  return crdt::Error("list the peers without a |");
+}
+
 ReadLine read_peers_line(VerbInput in) {
   const auto count = parse_peer_number(in.rest, kScenarioPeersMax);
   if (count) return DemoLine(PeersLine{*count});
@@ -177,12 +184,6 @@ ReadLine read_disk_line(VerbInput in) {
   const std::string state = slack::to_lower(in.rest);
   if (state != "full" && state != "free") return in.needs("give its state", kExample);
   return DemoLine(DiskLine{*peer, state == "full"});
-}
-
-ReadLine read_outage_line(VerbInput in) {
-  const std::string state = slack::to_lower(in.rest);
-  if (state != "down" && state != "up") return crdt::Error("write slack down or slack up");
-  return DemoLine(OutageLine{state == "down"});
 }
 
 ReadLine read_add_line(VerbInput in) {

@@ -6,15 +6,16 @@
 
 #include "crdt/base/bytes.h"
 #include "node/os/named_file.h"
+#include "slack/base/json/json_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/contacts/provider.h"
+#include "slack/domain/rehearsal/addresses.h"
 
 namespace node::cli {
 namespace {
 
 constexpr std::size_t kSettingsMebibytesMax = 16;  // As for `muster apply`.
-constexpr std::size_t kFakeHandleCharsMax = 30;
 
 bool looks_like_slack_id(std::string_view text, std::string_view first_letters) {
   const auto fits = [](char c) { return slack::is_upper(c) || slack::is_digit(c); };
@@ -27,17 +28,26 @@ std::string cast_name_of(const std::string& id, Cast& cast) {
   return (known != cast.end() ? known : cast.emplace(slack::to_lower(id), id).first)->first;
 }
 
-nlohmann::json fake_contact(nlohmann::json contact, const std::string& name, std::size_t index) {
+// Returns the address that stands in for one of the person's.
+std::string invent_address(const slack::oncall::Provider& provider, const std::string& name,
+                           std::size_t index, ContainedSettings& out) {
+  for (const std::string& carrier : provider.carriers())
+    out.providers.try_emplace(carrier, nlohmann::json::object());
+  std::string address = slack::rehearsal::invented_address(provider, name, index);
+  out.owners[address] = name;
+  return address;
+}
+
+void contain_contact(nlohmann::json& contact, const std::string& name, std::size_t index,
+                     ContainedSettings& out) {
   for (const slack::oncall::Provider& provider : slack::oncall::providers()) {
-    const std::string kind(provider.name);
-    if (kind == "slack" || slack::child(contact, kind).is_null()) continue;
-    contact.erase(kind);
-    contact["ntfy"] =
-        crdt::concat(name, kTopicSeparator, kind, kTopicSeparator, std::to_string(index));
-    if (slack::child(contact, "urgent_only").is_null()) contact["urgent_only"] = provider.rings;
-    break;
+    if (provider.name != kSlackProvider && !slack::child(contact, provider.name).is_null())
+      contact[provider.name] = invent_address(provider, name, index, out);
   }
-  return contact;
+}
+
+std::string invented_account(const std::string& name) {
+  return sample_cast().contains(name) ? user_id_of(name) : 'U' + channel_id_of(name).substr(1);
 }
 
 void contain_person(const std::string& key, nlohmann::json person, ContainedSettings& out) {
@@ -52,15 +62,14 @@ void contain_person(const std::string& key, nlohmann::json person, ContainedSett
     person["contacts"] = nlohmann::json::array({{{"email", email}}});
   if (slack::child(person, "contacts").is_array()) {
     std::size_t index = 0;
-    for (auto& contact : person["contacts"]) contact = fake_contact(contact, name, ++index);
+    for (auto& contact : person["contacts"]) contain_contact(contact, name, ++index, out);
   }
   if (is_handle) {
-    std::string id = slack::string_at(person, "slack");
-    if (id.empty())
-      id = sample_cast().contains(name) ? user_id_of(name) : 'U' + channel_id_of(name).substr(1);
-    out.cast[name] = id;
+    const std::string given = slack::string_at(person, "slack");
+    const std::string id = out.cast[name] = given.empty() ? invented_account(name) : given;
     // A direct message must not hide that a person cannot be reached.
-    if (!slack::child(person, "contacts").empty()) person["slack"] = id;
+    if (!person.contains("slack") && !slack::child(person, "contacts").empty())
+      person["slack"] = id;
   }
   people[key] = std::move(person);
 }
@@ -78,10 +87,12 @@ void contain_references(const std::string& key, nlohmann::json& value, Contained
   if (key == "workspace" && value.is_string()) value = kDemoTeam;
   const std::string service = slack::string_at(value, "pagerduty");
   if (key == "notify" && !service.empty()) {
-    const std::string name =
-        ("pagerduty-" + slack::to_lower(service)).substr(0, kFakeHandleCharsMax);
-    contain_person(name, {{"contacts", nlohmann::json::array({{{"pagerduty", service}}})}}, out);
-    value = {{"person", name}};
+    const std::string name = "pagerduty-" + slack::to_lower(service);
+    const auto& provider = *slack::oncall::find_provider(slack::oncall::kPagerDuty);
+    const std::string routing_key = invent_address(provider, name, 0, out);
+    out.providers[provider.section->name]["services." + slack::to_lower(service)] = routing_key;
+    out.cast[name] = invented_account(name);
+    return;
   }
   if (value.is_string()) {
     const std::string text = value;
@@ -121,12 +132,24 @@ SettingsReader settings_reader_in(const std::string& folder) {
   };
 }
 
+crdt::Result<nlohmann::json> read_inline_object(std::string_view text) {
+  // A text that starts with a brace would be taken for JSON.
+  auto read = slack::parse_edited_file(crdt::concat("--- ", text));
+  if (!read || read->is_object()) return read;
+  return crdt::Error("expected an object in braces");
+}
+
+crdt::Result<nlohmann::json> read_applied(const ApplyLine& line,
+                                          const SettingsReader& read_settings) {
+  return line.is_inline() ? read_inline_object(line.file) : read_settings(line.file);
+}
+
 ContainedSettings contain_settings(nlohmann::json file, Cast cast, const std::string& phones_url) {
   const nlohmann::json people = slack::child(file, "people");
   ContainedSettings out{std::move(file), std::move(cast)};
   if (slack::child(out.file, "rooms").is_object()) {
     for (const auto& item : out.file["rooms"].items())
-      contain_room(item.value(), crdt::concat(phones_url, kFakeRoomsPath, item.key()));
+      contain_room(item.value(), crdt::concat(phones_url, "/rooms.test/mattermost/", item.key()));
   }
   if (!out.file.is_object() || !(people.is_object() || people.is_null())) return out;
   for (const auto& item : people.items()) contain_person(item.key(), item.value(), out);

@@ -39,14 +39,20 @@ std::string_view demo_help() {
   remove peer 2 [force]  remove a peer; with force, even if it cannot hand over its data
   status                 show each peer's links, and whether all have converged
   slack down | slack up  Slack refuses connections, sends no events and takes no input; it recovers
+  provider twilio down   a provider refuses every message, until provider twilio up
+  site oslo 1 2          peers 1 and 2 are at one site
+  site oslo down|up      its machines lose power, or start again
 
   apply FILE             apply your own file for muster apply; its messages go to fake phones
   1> alert [firing|warning|resolved] [NAME] [LABEL=VALUE ...]
                          Alertmanager notifies peer 1; by default, HighErrorRate is firing.
                          That opens an incident. A warning only notifies whoever is on call
+  heartbeat NAME stops|fails|beats
+                         a declared heartbeat beats by itself until it stops, or reports failures
   phone [bob], phones    show what has reached one phone, or all of them
   @bob 2> ack            answer the newest page on bob's phone; also snooze and escalate
   grant bob [ROLE]       grant an admin token; revoke bob revokes it, and access bob tries it
+  2> api GET /status     call the admin API as the operator; a body in braces can follow the path
 
   wait                   wait up to 30 s for the connected peers to converge
   sleep 2s               let time pass, up to 10m

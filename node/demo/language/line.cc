@@ -25,6 +25,8 @@ struct LineVerb {
 constexpr LineVerb kLineVerbs[] = {
     {"peers", read_peers_line},
     {"begin", read_begin_line},
+    {"providers", read_providers_line},
+    {"no", read_no_samples_line},
     {"finally", read_bare_line<FinallyLine>},
     {"finally:", read_bare_line<FinallyLine>},
     {"expect", read_text_line, true},
@@ -49,6 +51,7 @@ constexpr LineVerb kLineVerbs[] = {
     {"profile", read_person_line},
 
     {"alert", read_alert_line, true},
+    {"heartbeat", read_heartbeat_line},
     {"phone", read_person_line},
     {"phones", read_bare_line<PhonesLine>},
     {"ack", read_person_line},
@@ -56,6 +59,7 @@ constexpr LineVerb kLineVerbs[] = {
     {"escalate", read_person_line},
 
     {"apply", read_text_line},
+    {"api", read_api_line, true},
     {"add", read_add_line},
     {"remove", read_remove_line},
     {"grant", read_token_line},
@@ -74,6 +78,8 @@ constexpr LineVerb kLineVerbs[] = {
     {"clock", read_clock_line},
     {"disk", read_disk_line},
     {"slack", read_outage_line},
+    {"provider", read_outage_line},
+    {"site", read_site_line},
 };
 
 const LineVerb* leading_verb(std::string_view text) {
@@ -165,6 +171,7 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, const LineScope& s
   auto read =
       verb->read({verb->name, verb->takes_text ? line : before_any_comment(line), *to, scope});
   if (!read || address_in(*read) != nullptr) return read;
+  if (!to->user && is_line<HeartbeatLine>(*read)) return read;
   if (to->peer == 0 && (!to->user || is_line<DirectLine, ProfileLine, PhoneLine>(*read)))
     return read;
   return crdt::Error(crdt::concat(verb->name, " is not sent to a peer; write nothing before it"));

@@ -19,7 +19,7 @@ namespace node::cli {
 
 inline constexpr int kDemoPeers = 3;
 inline constexpr int kScenarioPeersMax = 26;  // Each needs a letter.
-inline constexpr std::chrono::days kScenarioLengthMax{7};
+inline constexpr std::chrono::days kScenarioLengthMax{35};
 
 struct BlankLine {};  // Empty, or a comment.
 
@@ -93,6 +93,25 @@ struct AnswerLine : AddressedLine {
 
 struct ApplyLine : AddressedLine {
   std::string file;
+
+  // Whether `file` is the file's text, and not its name.
+  [[nodiscard]] bool is_inline() const { return file.starts_with('{'); }
+};
+
+// "2> api PATCH /settings/retention {days: 400}"
+struct ApiLine : AddressedLine {
+  std::string method;
+  std::string target;
+  std::string body{};  // JSON, or empty.
+};
+
+// "heartbeat backup stops". Without a peer, its beats reach every side of a partition.
+struct HeartbeatLine {
+  enum class Job { kBeats, kStops, kFails };
+
+  std::string name;
+  Job job = Job::kBeats;
+  int peer = 0;
 };
 
 struct GrantLine : AddressedLine {
@@ -125,6 +144,27 @@ struct FinallyLine {};
 
 using PeerSet = std::set<int>;
 using Sides = std::vector<PeerSet>;
+
+// "no samples"
+struct NoSamplesLine {};
+
+// "providers slack ntfy", "providers ntfy on 2 3"
+struct ProvidersLine {
+  std::set<std::string> names;
+  PeerSet peers{};  // If empty, all that no such line names.
+};
+
+// "site oslo 1 2"
+struct SiteLine {
+  std::string name;
+  PeerSet peers;
+};
+
+// "site oslo down", "site oslo up"
+struct SiteOutageLine {
+  std::string name;
+  bool down = false;
+};
 
 // "1 2", "1 2 | 3 4", "1 -> 2"
 struct LinkSet {
@@ -171,16 +211,21 @@ struct RemovePeerLine : AddressedLine {
   bool force = false;
 };
 
-enum class PeerAction { kKill, kStart, kStop, kFreeze, kThaw };
+// With kPowerOff, the machine resets no connection.
+enum class PeerAction { kKill, kStart, kStop, kFreeze, kThaw, kPowerOff };
 
 struct PeerLine {
   PeerAction action = PeerAction::kStart;
   int peer = 0;
 };
 
-// "slack down", "slack up"
+// As a provider, Slack has this name.
+inline constexpr const char* kSlackProvider = "slack";
+
+// "slack down", "provider twilio up"
 struct OutageLine {
   bool down = false;
+  std::string provider = kSlackProvider;
 };
 
 inline constexpr const char* kDemoAlert = "HighErrorRate";
@@ -227,11 +272,17 @@ using DemoLine =
                  EmojiLine, ConnectLine, SubmitLine, ProfileLine, PressLine, SayLine, PinLine,
                  DirectLine, ChannelsLine, OutageLine, AlertLine, PhoneLine, PhonesLine, AnswerLine,
                  ApplyLine, GrantLine, RevokeLine, AccessLine, PeersLine, BeginLine, FinallyLine,
-                 PartitionLine, LatencyLine, ClockLine, DiskLine, AddPeerLine, RemovePeerLine>;
+                 PartitionLine, LatencyLine, ClockLine, DiskLine, AddPeerLine, RemovePeerLine,
+                 ApiLine, HeartbeatLine, NoSamplesLine, ProvidersLine, SiteLine, SiteOutageLine>;
 
 template <class... Kinds>
 [[nodiscard]] bool is_line(const DemoLine& line) {
   return (std::holds_alternative<Kinds>(line) || ...);
+}
+
+// Whether the line can stand only before the first step.
+[[nodiscard]] inline bool is_head_line(const DemoLine& line) {
+  return is_line<PeersLine, BeginLine, NoSamplesLine, ProvidersLine>(line);
 }
 
 // Returns nullptr unless the line sends a request to a peer.

@@ -42,8 +42,17 @@ using ReadLine = crdt::Result<DemoLine>;
 [[nodiscard]] ReadLine read_peer_line(VerbInput in);  // kill, stop, start, freeze, thaw, again
 [[nodiscard]] ReadLine read_clock_line(VerbInput in);
 [[nodiscard]] ReadLine read_disk_line(VerbInput in);
-[[nodiscard]] ReadLine read_outage_line(VerbInput in);
 [[nodiscard]] ReadLine read_add_line(VerbInput in);
 [[nodiscard]] ReadLine read_remove_line(VerbInput in);
+// Reads "1 2, 3".
+[[nodiscard]] crdt::Result<PeerSet> read_peer_set(std::string_view text, int peers);
+
+// --- operation_lines.cc ---
+[[nodiscard]] ReadLine read_no_samples_line(VerbInput in);
+[[nodiscard]] ReadLine read_providers_line(VerbInput in);
+[[nodiscard]] ReadLine read_outage_line(VerbInput in);  // slack, provider
+[[nodiscard]] ReadLine read_site_line(VerbInput in);
+[[nodiscard]] ReadLine read_heartbeat_line(VerbInput in);
+[[nodiscard]] ReadLine read_api_line(VerbInput in);
 
 }  // namespace node::cli

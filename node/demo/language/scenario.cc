@@ -20,13 +20,13 @@ crdt::Result<DemoLine> check_scenario_line(std::string_view text, Situation& sit
   }
   if (!line) return line;
   if (is_line<AddPeerLine>(*line)) situation.may_lack_newest_peer = may_fail;
-  if (may_fail && is_line<PeersLine, BeginLine, FinallyLine>(*line))
+  if (may_fail && (is_head_line(*line) || is_line<FinallyLine>(*line)))
     return crdt::Error("only a step can follow try");
   if (is_line<ExpectLine>(*line) && std::get<ExpectLine>(*line).wanted &&
       situation.section == Situation::Section::kHead)
     return crdt::Error("there is no answer to check yet");
   if (const auto* apply = std::get_if<ApplyLine>(&*line)) {
-    const auto file = read_settings(apply->file);
+    const auto file = read_applied(*apply, read_settings);
     if (!file) return file.error();
     situation.cast = contain_settings(*file, situation.cast, "").cast;
   }
@@ -66,7 +66,7 @@ crdt::Result<Scenario> parse_scenario(std::string_view bytes, const SettingsRead
           number, text,
           crdt::Error("a scenario lasts at most " + crdt::compact_duration(kScenarioLengthMax)));
     }
-    if (is_line<PeersLine>(*line)) scenario.peers = situation.peers;
+    if (is_head_line(*line)) scenario.start = situation;
     scenario.lines.push_back({number, text, *line});
     if (is_line<QuitLine>(*line)) break;
   }

@@ -20,7 +20,7 @@ struct ScenarioLine {
 
 struct Scenario {
   std::vector<ScenarioLine> lines;  // Up to any `quit`.
-  int peers = kDemoPeers;           // At the start.
+  Situation start{};                // Before the first step.
   int machines = kDemoPeers;        // Including those of the peers that it adds.
 
   // Returns the first line of these kinds, or nullptr.

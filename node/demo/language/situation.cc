@@ -40,6 +40,8 @@ struct SituationChange {
   Done operator()(const PeersLine& line) const {
     if (now.section != Situation::Section::kHead || std::exchange(now.has_peers, true))
       return crdt::Error("write peers once, before the first step; later, use add peer");
+    if (!now.sites.empty() || !now.providers.empty())
+      return crdt::Error("write peers before site and providers");
     now.peers = line.count;
     return {};
   }
@@ -49,10 +51,63 @@ struct SituationChange {
     return crdt::Error("write begin once, before the first step; later, use sleep");
   }
 
+  [[nodiscard]] Done require_head(std::string_view verb) const {
+    if (now.section == Situation::Section::kHead) return {};
+    return crdt::Error(crdt::concat("write ", verb, " before the first step"));
+  }
+
+  Done operator()(const NoSamplesLine&) const {
+    now.has_samples = false;
+    return require_head("no samples");
+  }
+
+  Done operator()(const ProvidersLine& line) const {
+    for (const int peer : line.peers.empty() ? PeerSet{0} : line.peers)
+      now.providers[peer] = line.names;
+    return require_head("providers");
+  }
+
+  Done operator()(const SiteLine& line) const {
+    for (const int peer : line.peers) {
+      for (const auto& [name, site] : now.sites) {
+        if (site.peers.contains(peer))
+          return crdt::Error(name_of(peer) + " is at the site " + name);
+      }
+      if (Done member = require_member(peer); !member) return member;
+    }
+    SiteSituation& site = now.sites[line.name];
+    if (site.is_lost) return crdt::Error("the site " + line.name + " is down");
+    site.peers.insert_range(line.peers);
+    return {};
+  }
+
+  Done operator()(const SiteOutageLine& line) const {
+    const auto site = now.sites.find(line.name);
+    if (site == now.sites.end()) {
+      return crdt::Error(crdt::concat("there is no site ", line.name,
+                                      "; name its peers first, as in site ", line.name, " 1"));
+    }
+    if (std::exchange(site->second.is_lost, line.down) && line.down)
+      return changes_nothing("the site " + line.name + " is down already");
+    for (const int peer : site->second.peers) {
+      PeerCondition& condition = now.peer(peer).condition;
+      if (line.down && condition != PeerCondition::kRemoved) condition = PeerCondition::kDown;
+      if (!line.down && condition == PeerCondition::kDown) condition = PeerCondition::kUp;
+    }
+    return {};
+  }
+
+  Done operator()(const HeartbeatLine& line) const {
+    now.heartbeats[line.name] = line;
+    return {};
+  }
+
   Done operator()(const FinallyLine&) const {
     if (now.section == Situation::Section::kFinally) return crdt::Error("write finally only once");
     now.section = Situation::Section::kFinally;
-    now.is_slack_down = false;
+    now.providers_down.clear();
+    now.heartbeats.clear();
+    for (auto& [name, site] : now.sites) site.is_lost = false;
     for (const int peer : now.members()) now.peer(peer) = {};
     return (*this)(HealLine{});
   }
@@ -63,8 +118,10 @@ struct SituationChange {
   }
 
   Done operator()(const OutageLine& line) const {
-    const bool is_repeat = std::exchange(now.is_slack_down, line.down) && line.down;
-    return is_repeat ? changes_nothing("Slack is down already") : Done();
+    if (!now.has_provider(line.provider)) return changes_nothing("no peer has " + line.provider);
+    if (!line.down) now.providers_down.erase(line.provider);
+    if (!line.down || now.providers_down.insert(line.provider).second) return {};
+    return changes_nothing(line.provider + " is down already");
   }
 
   Done operator()(const HealLine& line) const {
@@ -118,6 +175,10 @@ struct SituationChange {
     constexpr PeerCondition kUp = PeerCondition::kUp, kDown = PeerCondition::kDown,
                             kFrozen = PeerCondition::kFrozen;
     if (Done member = require_member(line.peer); !member) return member;
+    for (const auto& [name, site] : now.sites) {
+      if (site.is_lost && site.peers.contains(line.peer))
+        return crdt::Error(name_of(line.peer) + " is at the site " + name + ", which is down");
+    }
     PeerCondition& condition = now.peer(line.peer).condition;
     const auto move = [&](bool is_possible, PeerCondition next) -> Done {
       const PeerCondition was = std::exchange(condition, next);
@@ -128,7 +189,8 @@ struct SituationChange {
                                          : " is frozen") +
                          (was == next ? " already" : ""));
     };
-    if (line.action == PeerAction::kKill) return move(condition != kDown, kDown);
+    if (line.action == PeerAction::kKill || line.action == PeerAction::kPowerOff)
+      return move(condition != kDown, kDown);
     if (line.action == PeerAction::kStart) return move(condition == kDown, kUp);
     if (line.action == PeerAction::kThaw) return move(condition == kFrozen, kUp);
     return move(condition == kUp, line.action == PeerAction::kStop ? kDown : kFrozen);
@@ -158,6 +220,16 @@ struct SituationChange {
 };
 
 }  // namespace
+
+// Without a line, texts go through Twilio.
+bool Situation::has_provider(int number, const std::string& name) const {
+  const auto own = providers.contains(number) ? providers.find(number) : providers.find(0);
+  return own == providers.end() ? name != "sms_gateway" : own->second.contains(name);
+}
+
+bool Situation::has_provider(const std::string& name) const {
+  return std::ranges::any_of(members(), [&](int number) { return has_provider(number, name); });
+}
 
 PeerSet Situation::members() const {
   PeerSet found;
@@ -204,7 +276,8 @@ crdt::Result<Situation> Situation::after(DemoLine line) const {
     if (running().empty()) return crdt::Error("no peer is running");
   }
   Situation next = *this;
-  if (section == Section::kHead && !is_line<BlankLine, PeersLine, BeginLine, HelpLine>(line))
+  if (section == Section::kHead && !is_head_line(line) &&
+      !is_line<BlankLine, HelpLine, SiteLine>(line))
     next.section = Section::kSteps;
   if (const auto changed = std::visit(SituationChange{next}, line); !changed)
     return changed.error();

@@ -4,6 +4,8 @@
 
 #include <array>
 #include <chrono>
+#include <map>
+#include <set>
 #include <string>
 
 #include "node/demo/language/line.h"
@@ -27,14 +29,31 @@ struct LinkSituation {
   bool operator==(const LinkSituation&) const = default;
 };
 
+struct SiteSituation {
+  PeerSet peers;
+  bool is_lost = false;
+
+  bool operator==(const SiteSituation&) const = default;
+};
+
 struct Situation : LineScope {
   enum class Section { kHead, kSteps, kFinally };
+
+  Situation() = default;
+  explicit Situation(int count) { peers = count; }
 
   Section section = Section::kHead;
   bool has_peers = false;
   bool has_begin = false;
-  bool is_slack_down = false;
+  bool has_samples = true;
   bool may_lack_newest_peer = false;  // `try` has added it, so it may have to be added again.
+  std::map<int, std::set<std::string>> providers{};  // By peer, or by 0 for all others.
+  std::set<std::string> providers_down{};
+  std::map<std::string, SiteSituation> sites{};
+  std::map<std::string, HeartbeatLine> heartbeats{};  // The latest line about each.
+
+  [[nodiscard]] bool has_provider(int number, const std::string& name) const;
+  [[nodiscard]] bool has_provider(const std::string& name) const;  // On any peer.
 
   [[nodiscard]] PeerSituation& peer(int number) { return peers_.at(number); }
   [[nodiscard]] const PeerSituation& peer(int number) const { return peers_.at(number); }

@@ -4,6 +4,7 @@
 
 #include "node/demo/harness/loopback_port.h"
 #include "node/demo/harness/membership.h"
+#include "node/demo/interpreter/operator_lines.h"
 #include "node/demo/interpreter/peer_admin.h"
 #include "node/os/text_file.h"
 #include "slack/base/json/json_reader.h"
@@ -18,7 +19,20 @@ crdt::Error needs_virtual_time(const std::string& what) {
   return crdt::Error(what + " needs virtual time; run the file with muster-sim --scenario");
 }
 
+// These requests can give a peer the address of a real server, or select one by default.
+bool may_name_server(const ApiLine& line) {
+  const auto is_for = [&](const char* path) { return line.target.contains(path); };
+  return line.method != "GET" && (line.body.contains("://") || is_for("providers") ||
+                                  is_for("tracker") || is_for("s3") || is_for("%"));
+}
+
 }  // namespace
+
+bool changes_roster(const DemoLine& line) {
+  const auto* call = std::get_if<ApiLine>(&line);
+  return call != nullptr ? call->target == kRosterEntriesPath
+                         : is_line<AddPeerLine, RemovePeerLine>(line);
+}
 
 ProcessBackend::Done ProcessBackend::start_all() {
   Done started = cluster_.start_all();
@@ -67,15 +81,19 @@ crdt::Result<HttpReply> ProcessBackend::send(int peer, HttpRequest request) {
 
 ProcessBackend::Done ProcessBackend::require_support(const DemoLine& line) {
   if (is_line<BeginLine>(line)) return needs_virtual_time("begin");
+  if (is_line<NoSamplesLine, ProvidersLine>(line))
+    return crdt::Error(
+        "the demo's peers are set up already; run the file with muster-sim --scenario");
+  if (is_line<ApiLine>(line) && may_name_server(std::get<ApiLine>(line)))
+    return crdt::Error("this could send real requests; run the file with muster-sim --scenario");
   if (is_line<ClockLine>(line)) return needs_virtual_time("clock");
   if (is_line<SleepLine>(line) && std::get<SleepLine>(line).time > kRealSleepMax)
     return needs_virtual_time("a sleep of more than 10 minutes");
   if (is_line<PeersLine>(line) && std::get<PeersLine>(line).count != cluster_.size())
     return crdt::Error("the peers have started already");
-  if (is_line<AddPeerLine, RemovePeerLine>(line) &&
-      cluster_.options().membership == LocalCluster::kListed)
+  if (changes_roster(line) && cluster_.options().membership == LocalCluster::kListed)
     return crdt::Error(
-        "to add or remove a peer, begin with the line peers 3, and do not use --dir");
+        "to add, drain or remove a peer, begin with the line peers 3, and do not use --dir");
   if (is_line<ApplyLine>(line) && !cluster_.deletes_folder())
     return crdt::Error(
         "apply does not work with --dir or --keep, because its fake phones end with this run");
@@ -97,6 +115,7 @@ ProcessBackend::Done ProcessBackend::control(int peer, PeerAction action) {
       done = process.start();
       break;
     case PeerAction::kKill:
+    case PeerAction::kPowerOff:
       process.kill();
       break;
     case PeerAction::kStop:
@@ -157,14 +176,41 @@ ProcessBackend::Done ProcessBackend::join(int peer, int sponsor) {
 }
 
 ProcessBackend::Done ProcessBackend::remove(const RemovePeerLine& line) {
-  constexpr std::string_view kProgram = "muster: ";
   std::vector<std::string> words{"peers", "remove", configured_name_of(line.leaver), "--yes"};
   if (line.force) words.emplace_back("--force");
-  const CommandResult removed = run_as_operator(cluster_, words, line.peer);
-  if (removed.code == 0) return {};
-  const std::string_view message = without_padding(removed.output);
+  return run_command(line.peer, words);
+}
+
+ProcessBackend::Done ProcessBackend::set_draining(int peer, int member, bool is_draining) {
+  return run_command(peer,
+                     {"peers", is_draining ? "drain" : "activate", configured_name_of(member)});
+}
+
+ProcessBackend::Done ProcessBackend::run_command(int peer, const std::vector<std::string>& words) {
+  constexpr std::string_view kProgram = "muster: ";
+  const CommandResult result = run_as_operator(cluster_, words, peer);
+  if (result.code == 0) return {};
+  const std::string_view message = without_padding(result.output);
   return crdt::Error(
       std::string(message.substr(message.starts_with(kProgram) ? kProgram.size() : 0)));
+}
+
+// The demo has no proxies, so a site has no address.
+ProcessBackend::Done ProcessBackend::set_site(const std::string& name, const SiteSituation& site) {
+  for (const int peer : site.peers) {
+    if (Done merged = cluster_[peer].merge_settings({{"site", {{"name", name}}}}); !merged)
+      return merged;
+  }
+  return {};
+}
+
+// Each peer's file has ntfy.
+ProcessBackend::Done ProcessBackend::set_provider(int peer, const std::string& name,
+                                                  const nlohmann::json& form) {
+  if (name == "ntfy") return {};
+  const auto set =
+      PeerAdmin{*this, peer}.ask("PATCH", "/api/v1/providers/" + name + "?wait=local", form);
+  return set ? Done() : set.error();
 }
 
 std::string ProcessBackend::status_page_url() {

@@ -5,12 +5,16 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "node/demo/harness/local_cluster.h"
 #include "node/demo/harness/phone.h"
 #include "node/demo/prompt/loopback_slack.h"
 
 namespace node::cli {
+
+// Whether the line needs the operator's key, which a cluster of listed peers lacks.
+[[nodiscard]] bool changes_roster(const DemoLine& line);
 
 class ProcessBackend final : public LoopbackSlack<ClusterBackend> {
  public:
@@ -38,17 +42,24 @@ class ProcessBackend final : public LoopbackSlack<ClusterBackend> {
   Done set_clock(int peer, std::chrono::seconds ahead) override;
   Done set_disk_full(int peer, bool is_full) override;
   Done set_slack_down(bool is_down) override { return fake_slack().set_down(is_down); }
+  Done set_site(const std::string& name, const SiteSituation& site) override;
+  Done set_provider(int peer, const std::string& name, const nlohmann::json& form) override;
+  Done set_draining(int peer, int member, bool is_draining) override;
   Done join(int peer, int sponsor) override;
   Done remove(const RemovePeerLine& line) override;
 
   bool is_sending_events() override { return fake_slack().sending_events(); }
   std::string status_page_url() override;
   std::string phones_url() override { return phone_.url(); }
-  std::vector<PhonePost> phone_posts() override { return phone_.posts(); }
+  std::string mail_url() override { return phone_.mail_url(); }
+  void with_phones(const std::function<void(PhoneNetwork&)>& action) override {
+    phone_.with_network(action);
+  }
 
  private:
   // Sends Slack's events to the current ports of the peers that are not frozen.
   void route_events();
+  [[nodiscard]] Done run_command(int peer, const std::vector<std::string>& words);
   [[nodiscard]] Done await_disk_state(int peer);
 
   LocalCluster& cluster_;

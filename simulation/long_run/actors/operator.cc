@@ -62,14 +62,16 @@ crdt::Result<void> Operator::set_up() {
 
 std::string Operator::act(const Event& event) {
   if (!peer_.is_running()) return "";
+  if (concerns_one_peer(event.verb)) return peer_.peers().disturb(event);
   if (event.verb == Verb::kApply) return edit(event);
   if (event.verb == Verb::kRename) return rename(event);
   if (event.verb == Verb::kRestore) return restore();
   if (event.verb == Verb::kBackUp) {
-    backup_ = {peer_.store().contents(), ledger_.intent.file(), ledger_.known};
+    peer_.peers().back_up();
+    backup_ = {ledger_.intent.file(), ledger_.known};
     return "The operator makes a backup.";
   }
-  peer_.stop();
+  peer_.peers().stop();
   starts_at_ = peer_.now() + event.length;
   ledger_.impaired_until = std::max(ledger_.impaired_until, starts_at_);
   return "The peer stops for " + crdt::duration_text(event.length) + '.';
@@ -102,11 +104,8 @@ std::string Operator::rename(const Event& event) {
 // The operator then repeats the renames, applies the present configuration, and grants the present
 // tokens.
 std::string Operator::restore() {
-  if (!backup_) return "";
+  if (!backup_ || !peer_.peers().restore()) return "";
   const json present = ledger_.intent.file();
-  peer_.stop();
-  peer_.store().replace(backup_->contents);
-  peer_.start();
   Knowledge known = backup_->known;
   for (auto& [problem, alert] : known.alerts) {
     for (auto& [responder, told] : alert.told) told = {told.version};

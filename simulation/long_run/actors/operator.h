@@ -1,4 +1,4 @@
-// Applies, renames, backs up and restores, and stops the peer.
+// Applies, renames, backs up and restores, and stops, adds and removes peers.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@ class Operator {
   // Muster refuses the setup.
   [[nodiscard]] crdt::Result<void> set_up();
 
-  // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart. Returns what has happened, or
+  // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart, and those that concern one peer. Returns what has happened, or
   // "" if nothing has.
   std::string act(const Event& event);
 
@@ -29,7 +29,6 @@ class Operator {
 
  private:
   struct Backup {
-    node::MemoryStore::Contents contents;
     nlohmann::json file;
     Knowledge known;
     std::vector<Event> later_renames{};

@@ -46,6 +46,7 @@ void SelfChecker::look(bool has_warning) {
     return rota_.duties(policy.first, true, Rota::Absent::kIncluded).empty();
   };
   const auto leaves = [](const auto& one) { return one.second.leaves_at != Time::max(); };
+  if (!peer_.peers().are_whole()) add(Cause::kPeerFault, now);
   const bool has_fallback = !rota_.duties(ledger_.intent.fallback, true).empty();
   if (!has_fallback) add(Cause::kNoFallback, now);
   if (has_warning || !has_fallback || std::ranges::any_of(ledger_.staff.policies, is_empty) ||
@@ -63,6 +64,7 @@ bool SelfChecker::has_cause(const std::string& code, Time began) {
     return true;
   if (code == "lost-pages" || code == "failing-contact" || code == "failing-provider")
     return within(Cause::kFailedMessage, 25h);
+  if (code == "dead-peer" || code == "lone-peer") return within(Cause::kPeerFault, 2min);
   if (code == "nobody-to-page") return within(Cause::kNoFallback, 2min);
   if (code == "recent-outage") return within(Cause::kLongStop, 2min);
   if (code == "refused-sender" || code == "revoked-token")

@@ -31,7 +31,8 @@ class SelfChecker {
     kLongStop,
     kFlawedSetup,
     kNewCredential,
-    kPersonsPage
+    kPersonsPage,
+    kPeerFault
   };
 
   void add(Cause cause, Time at);

@@ -1,4 +1,4 @@
-// The peer of a long run, on a store in memory that outlives its restarts.
+// Sends requests to the peer of a long run, or to the balancer in front of several.
 #pragma once
 
 #include <map>
@@ -7,14 +7,11 @@
 #include <string>
 #include <utility>
 
-#include "node/engine/memory_store.h"
-#include "node/engine/virtual_peer.h"
-#include "simulation/core/random_stream.h"
-#include "simulation/long_run/site/providers.h"
+#include "simulation/long_run/site/peers.h"
 
 namespace simulation::long_run {
 
-inline constexpr const char* kOperatorCredential = "Bearer operator.long-run";
+inline constexpr const char* kOperatorCredential = "Bearer operator.simulation";
 
 struct Reply {
   int status = 0;  // Zero while the peer is down.
@@ -30,8 +27,8 @@ class Peer {
  public:
   Peer(Providers& providers, const Story& story);
 
-  [[nodiscard]] Time now() const { return now_; }
-  void advance_to(Time time);
+  [[nodiscard]] Time now() const { return peers_->now(); }
+  [[nodiscard]] Peers& peers() { return *peers_; }
 
   // `credential` is an Authorization header, a cookie, or empty.
   Reply call(const std::string& method, const std::string& target, const nlohmann::json& body = {},
@@ -42,24 +39,16 @@ class Peer {
   Reply reply_by_text(const std::string& number, const std::string& text);
   Reply call_as_twilio(const std::string& target, const std::map<std::string, std::string>& form);
 
-  [[nodiscard]] bool is_running() const { return running_ != nullptr; }
-  void stop() { running_.reset(); }
-  void start();
+  [[nodiscard]] bool is_running() const { return peers_->is_running(); }
 
   // Returns the error in the reply to the latest request, once. Empty if there was none.
   std::string take_error() { return std::exchange(error_, ""); }
-
-  [[nodiscard]] node::MemoryStore& store() { return store_; }
 
  private:
   Reply send(node::HttpRequest request);
 
   Providers& providers_;
-  RandomStream random_;
-  node::ReplicaConfig config_;
-  node::MemoryStore store_;
-  std::unique_ptr<node::VirtualPeer> running_;
-  Time now_{0};
+  std::unique_ptr<Peers> peers_;
   std::string error_;
 };
 

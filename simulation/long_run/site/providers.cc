@@ -10,6 +10,7 @@ namespace simulation::long_run {
 namespace {
 
 using nlohmann::json;
+using slack::fake::ProviderRequest;
 using Volume = Message::Volume;
 
 constexpr std::chrono::seconds kReportAfter{8};
@@ -42,18 +43,6 @@ bool is_about_duties(const std::string& text) {
   return std::ranges::any_of(
       std::array{"You are now ", "You are no longer ", " You are on call for ", "Your shift for "},
       [&](const char* words) { return text.contains(words); });
-}
-
-Volume volume_of(const ProviderRequest& request) {
-  const json& fields = request.fields;
-  const auto rings_if = [](bool is_urgent) { return is_urgent ? Volume::kRing : Volume::kQuiet; };
-  if (request.channel == "ntfy") return rings_if(slack::number_at(fields, "priority") == 5);
-  if (request.channel == "pushover") return rings_if(slack::string_at(fields, "priority") == "2");
-  if (request.channel == "webhook") return rings_if(slack::true_at(fields.at("data"), "urgent"));
-  if (request.channel == "pagerduty")
-    return rings_if(fields.at("payload")["severity"] != "warning");
-  if (request.call.mail) return rings_if(request.call.body.contains("Importance: high"));
-  return Volume::kUnknown;
 }
 
 }  // namespace
@@ -89,7 +78,7 @@ void Providers::plan_report(const ProviderRequest& request, Message& message) {
   reports_.emplace(message.at + kReportAfter, std::move(report));
 }
 
-node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
+node::PostAnswer Providers::answer(const node::PostCall& call, Time now, bool is_cut_off) {
   ProviderRequest request{.call = call.request};
   slack::HttpResult result = fakes_.serve(request);
   if (request.to.empty()) return {call.call, std::move(result)};
@@ -98,8 +87,9 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
                   request.channel,
                   request.to,
                   without_links(without_escapes(text)),
-                  acknowledgement_link_in(text),
-                  volume_of(request)};
+                  slack::fake::acknowledgement_link_in(text),
+                  request.volume()};
+  message.is_from_cut_off_peer = is_cut_off;
   if (text.contains(" unattended") && message.link.empty()) message.volume = Volume::kQuiet;
   const bool is_mail = request.call.mail.has_value();
   if (fails(message.provider, now)) {
@@ -113,7 +103,7 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   }
   // A long push lacks the footer of a personal notice.
   const bool is_duty_notice = message.link.empty() && is_about_duties(text);
-  if (is_duty_notice) duty_notices_.push_back(message);
+  if (is_duty_notice && !is_cut_off) duty_notices_.push_back(message);
   const bool is_notice_by_text =
       message.provider == "sms" && !message.offers_answer() && !text.contains(" unattended");
   if (!(is_reminder(text) || request.is_personal_notice() || is_notice_by_text || is_duty_notice) ||
@@ -122,7 +112,7 @@ node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
   return {call.call, std::move(result)};
 }
 
-node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
+node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now, bool is_cut_off) {
   const crdt::WallTime wall = wall_time(now);
   auto reply = slack_.perform(wall, call.method, call.body, call.token, call.image, call.url);
   static_cast<void>(slack_.events().take());  // No page depends on them.
@@ -130,11 +120,12 @@ node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
     const json body = slack::parse_json(call.body).value_or(nullptr);
     const std::string channel = slack::string_at(body, "channel");
     const bool is_page = channel.starts_with('U') && call.body.contains("\"Acknowledge\"");
-    if (!is_page && is_about_duties(call.body))
+    if (!is_page && !is_cut_off && is_about_duties(call.body))
       duty_notices_.push_back({now, "slack", channel, call.body});
     if (is_page || channel == announcements_) {
       messages_.push_back({now, is_page ? "slack" : kAnnouncement, channel,
                            without_links(slack::string_at(body, "text") + '\n' + call.body)});
+      messages_.back().is_from_cut_off_peer = is_cut_off;
     }
   }
   return {call.call,

@@ -8,15 +8,14 @@
 
 #include "node/core/effects.h"
 #include "simulation/long_run/story/story.h"
-#include "simulation/providers/fake_providers.h"
+#include "slack/fake/providers.h"
 #include "slack/fake/web_api.h"
 
 namespace simulation::long_run {
 
 // One attempt to reach a contact, a room or the announcements channel.
 struct Message {
-  // A direct message in Slack, for example, looks the same for an urgent and a quiet page.
-  enum class Volume { kRing, kQuiet, kUnknown };
+  using Volume = slack::fake::ProviderRequest::Volume;
   enum class Result { kDelivered, kProviderDown, kAddressRefused };
 
   Time at{0};
@@ -27,6 +26,7 @@ struct Message {
   Volume volume = Volume::kUnknown;
   Result result = Result::kDelivered;
   bool is_lost = false;  // The provider accepts it, and reports the refusal later.
+  bool is_from_cut_off_peer = false;
 
   // A text about many pages has no room for the link.
   [[nodiscard]] bool offers_answer() const { return !link.empty() || text.contains("Reply ACK"); }
@@ -45,8 +45,10 @@ class Providers {
  public:
   explicit Providers(const Story& story);
 
-  [[nodiscard]] node::PostAnswer answer(const node::PostCall& call, Time now);
-  [[nodiscard]] node::ApiAnswer answer(const node::ApiCall& call, Time now);
+  [[nodiscard]] node::PostAnswer answer(const node::PostCall& call, Time now,
+                                        bool is_cut_off = false);
+  [[nodiscard]] node::ApiAnswer answer(const node::ApiCall& call, Time now,
+                                       bool is_cut_off = false);
 
   // `what` is a provider, which is then down, or a Message::contact(), which is then refused.
   void fail_until(const std::string& what, Time until) { failures_[what] = until; }
@@ -72,9 +74,9 @@ class Providers {
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
 
  private:
-  void plan_report(const ProviderRequest& request, Message& message);
+  void plan_report(const slack::fake::ProviderRequest& request, Message& message);
 
-  FakeProviders fakes_;
+  slack::fake::FakeProviders fakes_;
   slack::fake::SlackWebApi slack_;
   std::string announcements_;
   std::map<std::string, Time> failures_;

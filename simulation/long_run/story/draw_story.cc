@@ -27,7 +27,8 @@ class StoryDrawer {
         story_{length, seed % 3 == 0},
         setups_(seed, seed % 2 == 0, story_.has_slack, length) {}
 
-  Story draw() {
+  Story draw(int peers) {
+    story_.peers = peers;
     story_.setup = setups_.setup();
     people_ = entry_names(story_.setup, "people");
     add_phones();
@@ -38,6 +39,7 @@ class StoryDrawer {
     add_lost_messages();
     add_pages();
     add_absences();
+    if (peers > 1) add_peer_faults();
     std::erase_if(story_.events, [&](const Event& one) { return one.at > story_.length; });
     std::ranges::stable_sort(story_.events, {}, &Event::at);
     return std::move(story_);
@@ -281,6 +283,28 @@ class StoryDrawer {
     }
   }
 
+  // A peer that is removed is replaced: before that if it is healthy, and afterwards if it is dead.
+  void add_peer_faults() {
+    const auto some_peer = [this] {
+      return std::string(kPeerPlaces.at(random_.below(kPeerPlaces.size())));
+    };
+    for (const Time at : times_near_outages(30))
+      add({at, Verb::kPartition, "", some_peer(), "", "",
+           span(5s, random_.chance(1, 2) ? 10min : 3h)});
+    for (const Time at : times_near_outages(12))
+      add({at, Verb::kCrashPeer, "", some_peer(), "", "", span(5s, 1h)});
+    for (const Time at : times_near_outages(9)) {
+      add({std::max<Time>(at - span(1min, 24h), 1s), Verb::kBackUp});
+      add({at, Verb::kRestorePeer, "", some_peer()});
+    }
+    for (const Time at : times_near_outages(9)) {
+      const bool is_dead = random_.chance(1, 2);
+      add({at + (is_dead ? span(2min, 30min) : 0s), Verb::kAddPeer});
+      add({at + (is_dead ? 0s : span(2min, 30min)), Verb::kRemovePeer, "", some_peer(), "",
+           is_dead ? "force" : ""});
+    }
+  }
+
   void add(Event event) { story_.events.push_back(std::move(event)); }
 
   RandomStream random_;
@@ -295,6 +319,8 @@ class StoryDrawer {
 
 }  // namespace
 
-Story draw_story(std::uint64_t seed, Duration length) { return StoryDrawer(seed, length).draw(); }
+Story draw_story(std::uint64_t seed, Duration length, int peers) {
+  return StoryDrawer(seed, length).draw(peers);
+}
 
 }  // namespace simulation::long_run

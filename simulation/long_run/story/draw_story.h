@@ -11,6 +11,6 @@ namespace simulation::long_run {
 inline constexpr std::uint64_t kOutagesPerMonth = 200;
 
 // Even seeds keep the default settings, and every third seed has Slack.
-[[nodiscard]] Story draw_story(std::uint64_t seed, Duration length);
+[[nodiscard]] Story draw_story(std::uint64_t seed, Duration length, int peers = 1);
 
 }  // namespace simulation::long_run

@@ -27,11 +27,12 @@ constexpr std::size_t kStoryWordMax = 200;
 constexpr std::array<std::string_view, 7> kFormatNames{
     "alertmanager", "alertmanager-to-pagerduty", "generic", "pagerduty", "opsgenie", "uptime-kuma",
     "heartbeat"};
-constexpr std::array<std::string_view, 20> kVerbNames{
-    "break",          "recover",       "silence",  "stall",     "say",
-    "override",       "swap",          "maintain", "apply",     "rename",
-    "replace-token",  "back-up",       "restore",  "restart",   "fail-provider",
-    "refuse-address", "lose-messages", "go-away",  "come-back", "page"};
+constexpr std::array<std::string_view, 25> kVerbNames{
+    "break",          "recover",       "silence",      "stall",     "say",
+    "override",       "swap",          "maintain",     "apply",     "rename",
+    "replace-token",  "back-up",       "restore",      "restart",   "fail-provider",
+    "refuse-address", "lose-messages", "go-away",      "come-back", "page",
+    "partition",      "crash-peer",    "restore-peer", "add-peer",  "remove-peer"};
 constexpr std::array<std::string_view, 6> kWaysToSay{"alert", "incident", "link",
                                                      "own",   "slack",    "text"};
 
@@ -47,10 +48,15 @@ VerbKeys keys_of(Verb verb) {
       return {{"what"}, {"with"}};
     case Verb::kRecover:
     case Verb::kReplaceToken:
+    case Verb::kRemovePeer:
       return {{"what"}, {"via"}};
+    case Verb::kRestorePeer:
+      return {{"what"}};
     case Verb::kSilence:
     case Verb::kStall:
     case Verb::kFailProvider:
+    case Verb::kPartition:
+    case Verb::kCrashPeer:
       return {{"what", "for"}};
     case Verb::kSay:
       return {{"who", "what", "with", "via"}};
@@ -147,15 +153,20 @@ Event read_event(const ValueReader& item, const Story& story) {
   if (verb == Verb::kRecover && !event.via.empty()) read_choice(item["via"], std::array{"lost"});
   if (verb == Verb::kReplaceToken && !event.via.empty())
     read_choice(item["via"], std::array{"advice"});
+  if (concerns_one_peer(verb) && verb != Verb::kAddPeer) read_choice(item["what"], kPeerPlaces);
+  if (verb == Verb::kRemovePeer && !event.via.empty())
+    read_choice(item["via"], std::array{"force"});
   if (event.at > story.length) item["at"].fail("is after the story's length");
   return event;
 }
 
 Story read_story(const ValueReader& root) {
-  root.expect_keys({"cap", "events", "length", "problems", "senders", "setup", "slack"});
+  root.expect_keys({"cap", "events", "length", "peers", "problems", "senders", "setup", "slack"});
   Story story{read_span(root["length"]), root["slack"].present() && root["slack"].boolean()};
   if (story.length == 0s) root["length"].fail("is missing; expected a duration such as 3d");
   if (root["cap"].present()) story.cap = static_cast<std::size_t>(root["cap"].integer(1, 100));
+  if (root["peers"].present())
+    story.peers = static_cast<int>(root["peers"].integer(1, kStoryPeersMax));
   if (!root["setup"].keys().empty()) story.setup = root["setup"].json();
   for (const std::string& name : root["senders"].keys())
     story.senders[name] = read_sender(root["senders"][name]);
@@ -237,6 +248,7 @@ std::string to_text(const Story& story) {
   }
   std::string text = "length: " + span_text(story.length) + '\n';
   if (story.cap > 0) text += "cap: " + std::to_string(story.cap) + '\n';
+  if (story.peers > 1) text += "peers: " + std::to_string(story.peers) + '\n';
   if (story.has_slack) text += "slack: true\n";
   text += slack::yaml_entry("setup", story.setup) + slack::yaml_entry("senders", senders) +
           slack::yaml_entry("problems", problems) + "events:\n";

@@ -4,6 +4,7 @@
 // Any subset of a story's events can be run. An event that no longer applies does nothing.
 #pragma once
 
+#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -17,6 +18,8 @@
 namespace simulation::long_run {
 
 inline constexpr std::chrono::days kStoryLengthMax{99};  // The API lists shifts for 100 days.
+
+inline constexpr int kStoryPeersMax = 9;
 
 enum class Format {
   kAlertmanager,
@@ -81,7 +84,18 @@ enum class Verb {
   kGoAway,
   kComeBack,
   kPage,
+  // These concern one of several peers.
+  kPartition,
+  kCrashPeer,
+  kRestorePeer,
+  kAddPeer,
+  kRemovePeer,
 };
+
+[[nodiscard]] inline bool concerns_one_peer(Verb verb) { return verb >= Verb::kPartition; }
+
+// An event names a member by its age, so that it still applies without an earlier join or removal.
+inline constexpr std::array<std::string_view, 3> kPeerPlaces{"oldest", "middle", "newest"};
 
 // As the command of a kSay event, it resolves an incident and confirms that.
 inline constexpr const char* kConfirmedResolution = "resolve anyway";
@@ -108,6 +122,7 @@ struct Story {
   std::map<std::string, Problem> problems{};
   std::vector<Event> events{};  // In order of time.
   std::size_t cap = 0;          // On one person's texts, and on their calls. Zero for the defaults.
+  int peers = 1;                // At the start.
 
   // The word by which messages and the API name the problem. Several problems can share one.
   [[nodiscard]] const std::string& subject_of(const std::string& problem) const;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <ranges>
 #include <string>
 
 namespace slack {
@@ -14,6 +15,12 @@ template <class Items, class TextOf = std::identity>
     list.append(list.empty() ? "" : ", ").append(std::invoke(text_of, item));
   }
   return list;
+}
+
+// Returns "a b c".
+template <class Texts>
+[[nodiscard]] std::string space_list(const Texts& texts) {
+  return texts | std::views::join_with(' ') | std::ranges::to<std::string>();
 }
 
 }  // namespace slack

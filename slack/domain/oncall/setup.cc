@@ -327,7 +327,10 @@ bool OnCallSetup::is_set_up_on_some_peer(const Contact& contact) {
   const Provider& provider = *contact.provider;
   if (provider.section == nullptr || !provider.settings_in(peer().settings).url.empty())
     return is_set_up(peer().settings, contact);
-  if (!providers_in_files_) providers_in_files_ = providers_in_files(peer());
+  if (!providers_in_files_) {
+    providers_in_files_.emplace();
+    for (auto& [name, keys] : providers_in_files(peer())) providers_in_files_->merge(keys);
+  }
   return std::ranges::any_of(*providers_in_files_,
                              [&](const std::string& key) { return provider.has_section(key); });
 }

@@ -21,6 +21,8 @@ struct Place {
   std::string slack_listen{};
   std::string admin_listen{};
 
+  [[nodiscard]] bool is_known() const { return !admin_listen.empty(); }
+
   static auto fields(auto& self) {
     return std::tie(self.site, self.url, self.host, self.slack_listen, self.admin_listen);
   }

@@ -25,6 +25,15 @@ Decoded<PublishedPeers> published_peers(DocumentReader& documents) {
   return decoded<&read_published_peers>(documents, documents::kSites.key());
 }
 
+std::vector<Place> places_of_members(FeatureContext& context) {
+  const auto published = published_peers(context);
+  std::vector<Place> places;
+  for (const std::string& name : context.peer_names())
+    places.push_back(published && published->contains(name) ? published->at(name).place : Place());
+  places.front() = context.settings().of<Place>();
+  return places;
+}
+
 void publish(FeatureContext& context, const Published& own) {
   const std::string path = crdt::child_path(kPublishedPrefix, context.peer_names().front());
   context.update(documents::kSites.key(), context.cluster_time(),

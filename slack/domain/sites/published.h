@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "slack/domain/sites/place.h"
 #include "slack/runtime/derived/decoded.h"
@@ -39,6 +40,9 @@ struct Published {
 using PublishedPeers = std::map<std::string, Published, std::less<>>;
 
 [[nodiscard]] Decoded<PublishedPeers> published_peers(DocumentReader& documents);
+// In the order of FeatureContext::peer_names(). The place of a peer that has published none is
+// empty, and so are all but this peer's while the document is corrupt.
+[[nodiscard]] std::vector<Place> places_of_members(FeatureContext& context);
 void publish(FeatureContext& context, const Published& own);
 
 // Returns the place whose site has the address that a request's Host header names.

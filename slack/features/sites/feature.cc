@@ -14,12 +14,9 @@ RouteResponse list_sites(FeatureContext& context) {
   const auto published = published_peers(context);
   if (!published) return error_response(503, published.error().message);
   nlohmann::json peers = nlohmann::json::array();
-  for (const std::string& name : context.peer_names()) {
-    const auto found = published->find(name);
-    const Place& place = peers.empty()               ? context.settings().of<Place>()
-                         : found == published->end() ? Place()
-                                                     : found->second.place;
-    peers.push_back({{"name", name},
+  const std::vector<std::string> names = context.peer_names();
+  for (const Place& place : places_of_members(context)) {
+    peers.push_back({{"name", names.at(peers.size())},
                      {"site", place.site},
                      {"url", place.url},
                      {"host", place.host},

@@ -65,7 +65,7 @@ RouteResponse answer_probe(FeatureContext& context, const RouteRequest& request)
 std::optional<crdt::Instant> AddressWatch::tick() {
   const crdt::Instant now = context_.now().steady;
   const auto& place = context_.settings().of<Place>();
-  if (place.admin_listen.empty()) return std::nullopt;
+  if (!place.is_known()) return std::nullopt;
   if (now >= review_at_ || place != place_) {
     if (!context_.takes_alerts()) return now + kStartRecheck;
     place_ = place;

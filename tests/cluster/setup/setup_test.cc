@@ -130,6 +130,24 @@ TEST_F(SetupCommand, ConnectsARunningPeerToSlackThroughTheCluster) {
   EXPECT_EQ(home.text("a/config.json"), file.dump());
 }
 
+TEST_F(SetupCommand, OffersProvidersThatRingAMutedPhoneAndPointsToTheRehearsal) {
+  const auto setup =
+      home.start(home.on_free_ports({"setup", "--no-slack"}), Process::Input::kTerminal);
+  ASSERT_TRUE(answer_prompt(*setup, "(Enter to decide later): ", " Twilio") &&
+              answer_prompt(*setup, "account SID: ", "AC123") &&
+              answer_prompt(*setup, "such as +15005550006: ", "+1 500 555 0006") &&
+              answer_prompt(*setup, "Auth token (hidden): ", "pretend0token") &&
+              answer_prompt(*setup, "): ", ""))
+      << setup->output();
+  ASSERT_EQ(setup->finish(), 0) << setup->output();
+  EXPECT_THAT(setup->output(), HasSubstr("muster rehearse"));
+  EXPECT_THAT(setup->output() + home.text("a/config.json"), Not(HasSubstr("pretend0token")));
+  const auto peer = home.start({"serve"});
+  ASSERT_TRUE(peer->read_until("listening slack="));
+  EXPECT_THAT(home.run({"providers", "list"}).output,
+              testing::ContainsRegex("twilio +the cluster"));
+}
+
 TEST_F(SetupCommand, KeepsUsingSecretsThatAreInFiles) {
   ASSERT_EQ(setup({}).code, 2);
   home.write("a/app-token", node::cli::kDemoAppToken);

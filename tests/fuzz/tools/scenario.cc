@@ -21,7 +21,7 @@ FUZZ_TARGET(scenario) {
   }
   const auto scenario = node::cli::parse_scenario(bytes.substr(0, split), read);
   if (!scenario) return;
-  CHECK(scenario->peers <= scenario->machines &&
+  CHECK(scenario->start.peers <= scenario->machines &&
         scenario->machines <= node::cli::kScenarioPeersMax);
   std::string windows = "\xEF\xBB\xBF";
   for (const auto& line : scenario->lines) windows.append(line.text) += "\r\n";

@@ -6,9 +6,9 @@
 
 #include "crdt/base/check.h"
 #include "node/engine/virtual_peer.h"
-#include "simulation/providers/fake_providers.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/fake/providers.h"
 
 namespace tests::sequences {
 namespace {
@@ -28,7 +28,7 @@ ReplicaCluster::Options site_options() {
     config.app.has_slack = false;
     config.app.console_url = "https://console.test";
     auto& paging = config.app.of<slack::oncall::PagingSettings>() =
-        simulation::fake_provider_settings();
+        slack::fake::fake_provider_settings();
     std::erase_if(paging.providers,
                   [](const auto& one) { return one.first != "webhook" && one.first != "ntfy"; });
   };

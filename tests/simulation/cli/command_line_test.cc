@@ -156,8 +156,14 @@ TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
   }
 }
 
-TEST_F(CommandLine, ItsHelpNamesEveryFault) {
-  const std::string help = ran({"--help"}).output;
+TEST_F(CommandLine, ItsHelpIsAboutScenarios) {
+  EXPECT_THAT(ran({"--help"}).output,
+              testing::AllOf(testing::HasSubstr("muster rehearse"), testing::HasSubstr("--scenario"),
+                             testing::HasSubstr("--help-all"), testing::Not(testing::HasSubstr("--inject"))));
+}
+
+TEST_F(CommandLine, ItsFullHelpNamesEveryFault) {
+  const std::string help = ran({"--help-all"}).output;
   for (const simulation::FaultInfo& info : simulation::all_faults()) {
     EXPECT_THAT(help, ContainsRegex("[ :]" + std::string(info.name) + "[ .,\n]")) << info.name;
   }

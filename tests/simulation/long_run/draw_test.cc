@@ -108,11 +108,11 @@ TEST(LongRunSeeds, DrawEveryFormatAndEveryEventButPeoplesCommands) {
   std::set<Verb> verbs{Verb::kSay};
   std::set<Format> formats;
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
-    const Story story = draw_story(seed, 24h * 30);
+    const Story story = draw_story(seed, 24h * 30, 3);
     for (const Event& event : story.events) verbs.insert(event.verb);
     for (const auto& [name, sender] : story.senders) formats.insert(sender.format);
   }
-  EXPECT_EQ(verbs.size(), static_cast<std::size_t>(Verb::kPage) + 1);
+  EXPECT_EQ(verbs.size(), static_cast<std::size_t>(Verb::kRemovePeer) + 1);
   EXPECT_EQ(formats.size(), static_cast<std::size_t>(Format::kHeartbeat) + 1);
 }
 

@@ -12,7 +12,8 @@ namespace {
 
 // After the merge, a peer gives the lead's tasks to one lead. The last request replaces that write.
 TEST(ConfirmedChanges, RememberWhatAPeersOwnWriteHasReplaced) {
-  simulation::VirtualBackend backend({.peers = 2, .machines = 2, .begins = simulation::kRunBegins});
+  simulation::VirtualBackend backend(
+      {.start = node::cli::Situation(2), .machines = 2, .begins = simulation::kRunBegins});
   std::ostringstream out;
   node::cli::DemoSession session(backend, 2, node::cli::settings_reader_in(tests::source_dir()),
                                  {.out = out, .is_script = true});

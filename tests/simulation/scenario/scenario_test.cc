@@ -182,7 +182,8 @@ TEST_F(ExploredScenario, FindsInjectedBugsThatNeedAnAddedFault) {
 #endif
 
 TEST(ConfirmedChanges, FindAChangeOrAValueThatIsLost) {
-  simulation::VirtualBackend backend({.peers = 2, .machines = 2, .begins = simulation::kRunBegins});
+  simulation::VirtualBackend backend(
+      {.start = node::cli::Situation(2), .machines = 2, .begins = simulation::kRunBegins});
   std::ostringstream out;
   node::cli::DemoSession session(backend, 2, {}, {.out = out, .is_script = true});
   int number = 0;

@@ -84,10 +84,11 @@ TEST(Telling, AReplyThatCallsTheWishMetRefusesNothing) {
 TEST(SinglePeer, GetsTheTaskAndTheIncidentThatTheOwnPeerChose) {
   const simulation::VisibleIncident own{"first", {{"y", "1b"}}};
   const simulation::VisibleIncident single{"first", {{"x", "1"}, {"y", "2"}}};
-  EXPECT_EQ(simulation::retargeted("done 1", {own}, {single}), "done 2");
-  EXPECT_EQ(simulation::retargeted("done 1b", {own}, {single, {"second"}}), "previous done 2");
-  EXPECT_EQ(simulation::retargeted("oncall", {own}, {single, {"second"}}), "oncall");
-  EXPECT_EQ(simulation::retargeted("done 1", {own}, {{"first"}}), std::nullopt);
+  EXPECT_EQ(simulation::retargeted("done 1", {own}, {own}, {single}), "done 2");
+  EXPECT_EQ(simulation::retargeted("done 1b", {own}, {own}, {single, {"second"}}),
+            "previous done 2");
+  EXPECT_EQ(simulation::retargeted("oncall", {own}, {own}, {single, {"second"}}), "oncall");
+  EXPECT_EQ(simulation::retargeted("done 1", {own}, {own}, {{"first"}}), std::nullopt);
 }
 
 simulation::Comparison compared(const std::string& text) {
@@ -131,6 +132,17 @@ TEST(SinglePeer, AnAlertThatThePersonHasNotSeenKeepsPaging) {
           .differences.empty());
 }
 
+TEST(SinglePeer, APageThatTheAnswersPeerHasNotSeenKeepsPaging) {
+  EXPECT_EQ(compared("1> /ir declare Down\npartition 1\n1> /ir page @bob\n2> /ir page @bob\n"
+                     "@bob 1> /ir ack\n").silent_text(), "");
+}
+
+TEST(SinglePeer, NotesThatShareANumberAreNoDifference) {
+  EXPECT_TRUE(compared("1> /ir declare Down\n1> /ir note a\npartition 1\n1> /ir note b\n"
+                       "2> /ir note c\n1> /ir edit note 2: d\n2> /ir edit note 2: e\n")
+                  .differences.empty());
+}
+
 // The cluster performs the last line behind the single peer's back.
 TEST(SinglePeer, SeesAChangeOfEachKind) {
   const std::pair<const char*, const char*> changes[] = {
@@ -149,10 +161,10 @@ TEST(SinglePeer, SeesAChangeOfEachKind) {
       {"/persona remove :palm_tree:", "the persona :palm_tree:"}};
   for (const auto& [hidden, shown] : changes) {
     simulation::VirtualBackend backend(
-        {.peers = 1, .machines = 1, .begins = simulation::kRunBegins});
+        {.start = node::cli::Situation(1), .machines = 1, .begins = simulation::kRunBegins});
     std::ostringstream out;
     node::cli::DemoSession session(backend, 1, {}, {.out = out, .is_script = true});
-    simulation::SinglePeer single(backend, session, {});
+    simulation::SinglePeer single(backend, session, {}, {});
     session.set_up(simulation::kRunBegins).value();
     single.set_up(simulation::kRunBegins).value();
     session.observe([&](const node::cli::DemoLine& line) { single.begin_line(line); });

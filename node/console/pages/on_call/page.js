@@ -18,6 +18,7 @@ import { teamForm } from "../setup/team_form.js";
 import { remainingSteps, teamReady } from "../setup/team_ready.js";
 import { ownTab } from "./own.js";
 import { personPage } from "./person_page.js";
+import { rehearsalTab } from "./rehearsal.js";
 import { SchedulesTab } from "./schedules.js";
 
 /** @import { Directory } from "../../api/types.js" */
@@ -41,6 +42,7 @@ const links = () =>
     ["/on-call/services", "Services"],
     ["/on-call/policies", "Policies"],
     ["/on-call/people", "People"],
+    session.isOperator ? ["/on-call/rehearsal", "Rehearsal"] : [],
   ].filter((link) => link.length > 0);
 
 /**
@@ -93,6 +95,7 @@ function openTab(signal, { parts, query }, team, directory) {
   const [, tab, name] = parts;
   if (tab === "me" && session.isPerson) return ownTab(signal, query, directory);
   if (tab === "start" && session.isOperator) return startTab(signal, name);
+  if (tab === "rehearsal" && session.isOperator) return rehearsalTab(signal);
   const entry = name && openEntry(signal, parts.slice(1));
   if (entry) return entry;
   if (tab === "services") return servicesTab(signal, team);

@@ -19,6 +19,7 @@ import { followService, testButton, testResult } from "./test_alert.js";
 /** @import { Child } from "../../ui/dom.js" */
 
 const POLL_MS = 10_000;
+const RINGS_MUTED_PHONE = ["pushover", "sms", "voice", "webhook"];
 
 /** @type {Map<string, {isSent: boolean, error?: string}>} This tab's invitations, by entry. */
 const invitations = new Map();
@@ -79,7 +80,7 @@ function memberView(who, directory) {
 }
 
 /**
- * Returns a card with what the cluster still lacks, if anything.
+ * Returns a card with what the cluster still lacks.
  * @param {Directory} directory
  * @param {Cluster | null} cluster
  * @param {OnCallWarning[]} warnings
@@ -89,9 +90,12 @@ function remainingCard({ channels, fallback }, cluster, warnings) {
   const row = (text, path, label) =>
     h("li.row.wrapping", h("p.grow", text), path && h("a.button", { href: `#${path}` }, label));
   const rows = [
-    !channels.some((channel) => channel !== "slack") &&
+    !channels.some((channel) => RINGS_MUTED_PHONE.includes(channel)) &&
       row(
-        "Muster cannot send e-mail, pushes, texts or calls.",
+        channels.some((channel) => channel !== "slack")
+          ? "No provider can ring a muted phone. Pushover and Twilio can."
+          : "Muster cannot send e-mail, pushes, texts or calls. Pushover and Twilio can ring a " +
+              "muted phone.",
         "/settings/providers",
         "Set up a provider",
       ),
@@ -114,8 +118,9 @@ function remainingCard({ channels, fallback }, cluster, warnings) {
         h("code", "sudo muster join"),
         " on another.",
       ]),
+    row("See who would be woken if a site or a provider failed.", "/on-call/rehearsal", "Rehearse"),
   ].filter(Boolean);
-  return rows.length > 0 && card("Before you rely on it", null, h("ul.items", rows));
+  return card("Before you rely on it", null, h("ul.items", rows));
 }
 
 /** @param {AbortSignal} signal */

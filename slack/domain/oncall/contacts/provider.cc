@@ -61,6 +61,15 @@ bool Provider::has_section(std::string_view key) const {
          (alternative != nullptr && alternative->name == key);
 }
 
+std::set<std::string> Provider::carriers() const {
+  std::set<std::string> names;
+  if (name == kDirectMessages) names.emplace(name);
+  for (const ConfigSection* one : {section, alternative}) {
+    if (one != nullptr) names.insert(one->name);
+  }
+  return names;
+}
+
 const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
   return app.of<PagingSettings>().section(section == nullptr ? std::string_view()
                                                              : section_in(app)->name);
@@ -71,6 +80,12 @@ std::string Provider::outbox_key() const { return documents::kPageOutbox.key(nam
 const Provider* find_provider(std::string_view name) {
   const auto found = std::ranges::find(providers(), name, &Provider::name);
   return found == providers().end() ? nullptr : &*found;
+}
+
+std::set<std::string> provider_names() {
+  std::set<std::string> names;
+  for (const Provider& provider : providers()) names.merge(provider.carriers());
+  return names;
 }
 
 std::vector<const Provider*> contact_providers() {

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -87,6 +88,8 @@ struct Provider {
   bool opens_alert = false;
   // It has no quiet form, so its contacts are by default only for urgent pages.
   bool rings = false;
+  // It can ring a muted phone, or passes the page to a program that may.
+  bool rings_muted_phone = false;
   bool takes_notices = true;        // See Notification::notice.
   bool is_read_by_program = false;  // That may ring for anything, so it gets no personal notices.
 
@@ -124,6 +127,8 @@ struct Provider {
   // Returns `section` or `alternative`, whichever is in use.
   [[nodiscard]] const ConfigSection* section_in(const AppSettings& app) const;
   [[nodiscard]] bool has_section(std::string_view key) const;
+  // Those of provider_names() that can carry its messages.
+  [[nodiscard]] std::set<std::string> carriers() const;
   // Returns empty settings for a provider without a section.
   [[nodiscard]] const ProviderSettings& settings_in(const AppSettings& app) const;
   // The document of its outbox.
@@ -138,6 +143,8 @@ inline constexpr std::string_view kUnregisteredPath = "unregistered";
 // Returns nullptr for a name that only a later release knows.
 [[nodiscard]] const Provider* find_provider(std::string_view name);
 [[nodiscard]] std::vector<const ConfigSection*> provider_sections();
+// The names of the providers' sections, and kDirectMessages. Each can fail on its own.
+[[nodiscard]] std::set<std::string> provider_names();
 // Those that people can have as contacts.
 [[nodiscard]] std::vector<const Provider*> contact_providers();
 

@@ -138,13 +138,13 @@ bool publish_secret_marks(FeatureContext& context) {
   return true;
 }
 
-std::set<std::string> providers_in_files(const PeerView& peer) {
-  std::set<std::string> keys;
+std::map<std::string, std::set<std::string>> providers_in_files(const PeerView& peer) {
+  std::map<std::string, std::set<std::string>> keys;
   if (!peer.peer_names) return keys;
   for (const auto& [name, marks] : marks_by_peer(peer, peer.peer_names())) {
-    for (const auto& [section, mark] : marks) keys.insert(provider_key_in(section));
+    for (const auto& [section, mark] : marks) keys[name].insert(provider_key_in(section));
+    keys[name].erase("");
   }
-  keys.erase("");
   return keys;
 }
 

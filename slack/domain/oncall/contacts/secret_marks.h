@@ -4,6 +4,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <set>
 #include <string>
 
@@ -19,8 +20,8 @@ inline constexpr std::chrono::hours kSecretMarksEvery{1};
 // nothing. Returns false if no peer's file has ever had such settings.
 bool publish_secret_marks(FeatureContext& context);
 
-// Returns the ConfigSection::name of each provider that some member's file sets up.
-[[nodiscard]] std::set<std::string> providers_in_files(const PeerView& peer);
+// Returns the ConfigSection::name of each provider that a member's file sets up, by that member.
+[[nodiscard]] std::map<std::string, std::set<std::string>> providers_in_files(const PeerView& peer);
 
 // `used` has the ConfigSection::name of each provider through which someone is paged.
 [[nodiscard]] Findings review_secret_marks(const PeerView& peer, const std::set<std::string>& used);

@@ -24,15 +24,6 @@ std::vector<Address> watched_addresses(FeatureContext& context, const PeerFacts&
   return sites::public_addresses(context, facts, oncall::shared_urls(context.settings()));
 }
 
-std::vector<sites::Place> places_of_members(FeatureContext& context) {
-  std::vector<sites::Place> places;
-  const auto published = sites::published_peers(context);
-  for (const std::string& name : context.peer_names()) {
-    if (published && published->contains(name)) places.push_back(published->at(name).place);
-  }
-  return places;
-}
-
 bool has_no_working_address(const std::vector<Address>& all) {
   const auto has = [&](AddressState state) {
     return std::ranges::contains(all, state, &Address::state);
@@ -52,9 +43,9 @@ std::string address_subject(const Address& address) {
 Findings address_findings(FeatureContext& context) {
   const PeerFacts facts = context.peer_facts();
   Findings findings;
-  if (facts.has_older_peer || context.settings().of<sites::Place>().admin_listen.empty())
-    return findings;
-  if (const std::string clash = sites::clash_between(places_of_members(context)); !clash.empty()) {
+  if (facts.has_older_peer || !context.settings().of<sites::Place>().is_known()) return findings;
+  if (const std::string clash = sites::clash_between(sites::places_of_members(context));
+      !clash.empty()) {
     findings.push_back(
         {"doubled-address", clash,
          "Correct site.url in the configuration of the peer that has the wrong one"});

@@ -87,6 +87,7 @@ Provider pagerduty_provider() {
       .failure_advice = "Check paging.pagerduty and the service's routing key",
       .send = send_request<pagerduty_trigger, read_pagerduty_result>,
       .opens_alert = true,
+      .rings_muted_phone = true,
       .takes_notices = false,
       .withdrawal = pagerduty_resolution,
       .withdrawn_within = std::chrono::days(30),

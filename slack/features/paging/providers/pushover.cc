@@ -108,6 +108,7 @@ Provider pushover_provider() {
           .section = &kSection,
           .send = send_request<pushover_call, read_pushover_result>,
           .requests_max = kPushoverRequestsMax,
+          .rings_muted_phone = true,
           .withdrawal = pushover_withdrawal,
           .withdrawal_attempts = 10,
           .poll = receipt_call,

@@ -216,6 +216,7 @@ Provider sms_provider() {
           .send = send_text,
           .cap = [](const ProviderSettings& settings) { return kTextsMax.in(settings); },
           .rings = true,
+          .rings_muted_phone = true,
           .routes = text_routes};
 }
 
@@ -229,6 +230,7 @@ Provider voice_provider() {
           .send = send_with_callbacks<call_request>,
           .cap = [](const ProviderSettings& settings) { return kCallsMax.in(settings); },
           .rings = true,
+          .rings_muted_phone = true,
           .takes_notices = false,
           .routes = call_routes};
 }

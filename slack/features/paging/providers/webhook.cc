@@ -81,6 +81,7 @@ Provider webhook_provider() {
           .read_address = read_webhook_label,
           .section = &kSection,
           .send = send_request<page_webhook_call>,
+          .rings_muted_phone = true,
           .is_read_by_program = true};
 }
 

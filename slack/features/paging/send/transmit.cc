@@ -206,11 +206,12 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   if (ticket.pages.size() > 1)
     notification.first_token = issue_token(context, {ticket.user, {ticket.pages.front()}});
   notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
-  choose_addresses(context, notification,
-                   pages.empty()              ? ""
-                   : ticket.pages.size() == 1 ? pages.front().console_path()
+  if (pages.empty()) {
+    choose_addresses(context, notification);
+  } else {
+    choose_addresses(context, notification,
+                     ticket.pages.size() == 1 ? pages.front().console_path()
                                               : console_path_of(pages.front().incident));
-  if (!pages.empty()) {
     const ChannelId channel = content.channel();
     notification.installation = channel.installation;
     notification.channel = channel.channel;

@@ -51,7 +51,21 @@ TEST(ScenarioFile, NamesTheLineAndTheCauseOfAMistake) {
       {"alert Disk resolved", "before the name"},
       {"peers 4", "once"},
       {"finally\nfinally", "once"},
-      {"sleep 4d\nsleep 4d", "at most 7d"},
+      {"sleep 20d\nsleep 16d", "at most 35d"},
+      {"provider twillio down", "use one of"},
+      {"provider twilio", "its state"},
+      {"provider twilio down\nprovider TWILIO down", "change nothing"},
+      {"providers ntfy\nprovider twilio down", "no peer has twilio"},
+      {"wait\nproviders ntfy", "before the first step"},
+      {"site oslo down", "there is no site oslo"},
+      {"site oslo 1\nsite lima 1 2", "peer 1 is at the site oslo"},
+      {"site oslo 1\nsite oslo down\nstart 1", "which is down"},
+      {"site oslo 1\nsite oslo down\n1> /ir list", "peer 1 is down"},
+      {"heartbeat backup sleeps", "stops, fails or beats"},
+      {"api /status", "a method and a path"},
+      {"api POST /apply [1]", "the body"},
+      {"@bob api GET /status", "name no person"},
+      {"apply {people: ", "apply"},
       {"expect x", "no answer"},
       {"2> heal", "not sent to a peer"},
       {"apply other.yaml", "cannot read other.yaml"},
@@ -113,6 +127,13 @@ TEST(ScenarioFile, SpacingCommentsAndLineEndingsChangeNoMeaning) {
                                        "phone bob",
                                        "@lee ack",
                                        "channel #db",
+"provider twilio down",
+"provider twilio up",
+"site oslo 1 2",
+"site oslo down",
+"site oslo up",
+"2> heartbeat backup fails",
+"3> api PATCH /settings/retention {days: 400}",
                                        "clock 1 -5m"};
   crdt::Rng rng({});
   const auto pick = [&](const std::vector<std::string>& all) { return all[rng.below(all.size())]; };
@@ -161,7 +182,7 @@ TEST(ScenarioFile, NoAddressOfAnyProviderSurvivesInItsSettings) {
   const std::string contained = contain_settings(file, sample_cast(), "http://phones").file.dump();
   EXPECT_THAT(contained, testing::Not(HasSubstr("outside")));
   EXPECT_THAT(contained,
-              testing::AllOf(HasSubstr("mei__voice__"), HasSubstr("http://phones/rooms/teams")));
+              testing::AllOf(HasSubstr("\"voice\":"), HasSubstr("http://phones/rooms.test/mattermost/teams")));
 }
 
 }  // namespace scenarios

@@ -17,6 +17,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /operator-link", "o"},
     {"POST /admins/revoke", "o"},
     {"POST /apply", "o"},
+    {"POST /rehearsal-copy", "o"},
+    {"POST /api/v1/rehearsal", "o"},
     {"GET /audit", "o"},
     {"GET /config", "ro"},
     {"GET /config/", "ro"},

@@ -23,7 +23,7 @@ std::string sample_address(const Provider& provider) {
 }
 
 void set_all_providers(slack::AppSettings& app, bool has_gateway) {
-  auto& paging = app.of<slack::oncall::PagingSettings>() = simulation::fake_provider_settings();
+  auto& paging = app.of<slack::oncall::PagingSettings>() = slack::fake::fake_provider_settings();
   paging.providers["telegram"] = {.url = "https://telegram.test", .secret = "7:bot-token"};
   if (!has_gateway) return;
   paging.providers["sms_gateway"] =

@@ -6,7 +6,7 @@ namespace tests::paging {
 
 Pager::Pager(const json& more, const std::function<void(slack::AppSettings&)>& configure)
     : Desk([configure](slack::AppSettings& app) {
-        app.of<slack::oncall::PagingSettings>() = simulation::fake_provider_settings();
+        app.of<slack::oncall::PagingSettings>() = slack::fake::fake_provider_settings();
         if (configure) configure(app);
       }) {
   json file = json::parse(R"({
@@ -146,7 +146,7 @@ node::HttpReply Pager::open(const std::string& method, const std::string& target
 node::HttpReply Pager::from_twilio(const std::string& target,
                                    const std::map<std::string, std::string>& form, std::size_t peer,
                                    const std::string& auth_token) {
-  const auto [body, signature] = simulation::twilio_callback(target, form, auth_token);
+  const auto [body, signature] = slack::fake::twilio_callback(target, form, auth_token);
   return cluster.ask(peer, {.method = "POST",
                             .target = target,
                             .body = body,

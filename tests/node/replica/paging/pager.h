@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "simulation/providers/fake_providers.h"
+#include "slack/fake/providers.h"
 #include "slack/fake/trackers/tracker.h"
 #include "tests/node/replica/alerts/desk.h"
 
@@ -15,8 +15,8 @@ namespace tests::paging {
 
 using namespace std::chrono_literals;
 using nlohmann::json;
-using simulation::FakeProviders;
-using Request = simulation::ProviderRequest;
+using slack::fake::FakeProviders;
+using Request = slack::fake::ProviderRequest;
 using testing::AllOf;
 using testing::Contains;
 using testing::ElementsAre;

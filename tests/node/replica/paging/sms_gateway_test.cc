@@ -20,7 +20,7 @@ TEST(SmsGateway, EscapesEachPlaceholderForItsPlaceAndKeepsTheLinkWhole) {
   EXPECT_THAT(call.headers, ElementsAre(testing::Pair("X-Key", "a&b c")));
   const std::string text = json::parse(call.body)["text"];
   EXPECT_THAT(text, AllOf(HasSubstr(R"(", "to": "${secret})"), SizeIs(testing::Le(459U))));
-  team.open("POST", simulation::acknowledgement_link_in(text));
+  team.open("POST", slack::fake::acknowledgement_link_in(text));
   EXPECT_EQ(team.state_of(incident), "acknowledged");
   EXPECT_EQ(team.count("sms"), 0U);
   team.write("PATCH", "/providers/sms_gateway?wait=all", {{"success", "OK"}});
@@ -48,7 +48,7 @@ TEST(SmsGateway, ALinkThatLeavesNoRoomGetsATextOfItsOwn) {
   const std::vector<std::string> texts = texts_at_gateway(team);
   EXPECT_THAT(texts, AllOf(ElementsAre(HasSubstr("HighErrorRate"), HasSubstr("/paging/ack")),
                            testing::Each(SizeIs(testing::Le(160U)))));
-  team.open("POST", simulation::acknowledgement_link_in(texts.at(1)));
+  team.open("POST", slack::fake::acknowledgement_link_in(texts.at(1)));
   EXPECT_EQ(team.state_of(incident), "acknowledged");
   EXPECT_THAT(team.test_page("/people/U1").dump(), Not(HasSubstr("max_length")));
   set_gateway(team, {{"max_length", 120}});
@@ -65,7 +65,7 @@ TEST(SmsGateway, ATextForSeveralPagesHasALinkForTheFirst) {
   const auto bundle =
       std::ranges::find_if(texts, [](const std::string& one) { return one.contains(" pages, "); });
   ASSERT_NE(bundle, texts.end());
-  EXPECT_EQ(team.open("POST", simulation::acknowledgement_link_in(texts.back())).status, 200);
+  EXPECT_EQ(team.open("POST", slack::fake::acknowledgement_link_in(texts.back())).status, 200);
 }
 
 TEST(SmsGateway, ARefusalWithTheStatus200IsRetriedSoonAndThenRarely) {

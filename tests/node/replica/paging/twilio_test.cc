@@ -44,7 +44,7 @@ TEST(TwilioReports, AreAcceptedAtTheSiteForWhichTheyWereSigned) {
   Pager team(kAnnHasSms, [](slack::AppSettings& app) {
     app.of<slack::oncall::PagingSettings>().public_url = "https://shared.test";
   });
-  const auto [body, signature] = simulation::twilio_callback(
+  const auto [body, signature] = slack::fake::twilio_callback(
       "/paging/twilio/sms", {{"From", "+15005550001"}, {"Body", "ack"}}, "twilio-token");
   node::HttpRequest reply{.method = "POST",
                           .target = "/paging/twilio/sms",

@@ -10,10 +10,10 @@
 #include "slack/domain/oncall/contacts/provider_settings.h"
 #include "slack/runtime/feature/http_call.h"
 
-namespace simulation {
+namespace slack::fake {
 
 // Settings with which a peer reaches every fake but Telegram's.
-[[nodiscard]] slack::oncall::PagingSettings fake_provider_settings();
+[[nodiscard]] oncall::PagingSettings fake_provider_settings();
 
 // Returns the path and query of a page's link, or "" if the text has none.
 [[nodiscard]] std::string acknowledgement_link_in(const std::string& text);
@@ -29,9 +29,12 @@ struct TwilioCallback {
                                              const std::string& auth_token = "twilio-token");
 
 struct ProviderRequest {
+  // A text, for example, looks the same for an urgent and a quiet page.
+  enum class Volume { kRing, kQuiet, kUnknown };
+
   std::size_t peer = 0;
   crdt::Instant time{};
-  slack::HttpCall call{};
+  HttpCall call{};
   std::string channel{};  // "withdrawal", "receipt" or "registration" for one that is no page.
   std::string to{};
   nlohmann::json fields{};  // Of the JSON or the form.
@@ -41,6 +44,9 @@ struct ProviderRequest {
   [[nodiscard]] std::string link() const;
   // Returns a mail's subject and decoded body, or else the fields. A title comes first.
   [[nodiscard]] std::string text() const;
+  // What the recipient reads or hears first.
+  [[nodiscard]] std::string title() const;
+  [[nodiscard]] Volume volume() const;
   // Whether it tells its reader where to choose such notices.
   [[nodiscard]] bool is_personal_notice() const { return text().contains("Choose your notices"); }
 };
@@ -48,16 +54,16 @@ struct ProviderRequest {
 class FakeProviders {
  public:
   // Sets the request's channel, recipient and fields.
-  [[nodiscard]] slack::HttpResult serve(ProviderRequest& request);
+  [[nodiscard]] HttpResult serve(ProviderRequest& request);
 
   // The tags of Pushover's emergency pushes that still repeat, by receipt: "r1", "r2" and so on.
   std::map<std::string, std::string> ringing;
   std::set<std::string> acknowledged;  // Receipts.
 
  private:
-  [[nodiscard]] slack::HttpResult serve_pushover(ProviderRequest& request);
+  [[nodiscard]] HttpResult serve_pushover(ProviderRequest& request);
 
   int receipts_ = 0;
 };
 
-}  // namespace simulation
+}  // namespace slack::fake

@@ -1,6 +1,7 @@
-#include "simulation/providers/fake_providers.h"
+#include "slack/fake/providers.h"
 
 #include <openssl/hmac.h>
+#include <re2/re2.h>
 
 #include <algorithm>
 #include <array>
@@ -10,27 +11,36 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/html.h"
 #include "slack/base/text/utf8.h"
 
-namespace simulation {
+namespace slack::fake {
 namespace {
 
 using nlohmann::json;
 
-slack::HttpResult reply_with(int status, const json& body) { return {status, {}, {}, body.dump()}; }
+constexpr std::size_t kLongChatIdDigits = 12;
+
+HttpResult reply_with(int status, const json& body) { return {status, {}, {}, body.dump()}; }
 
 json form_fields(const std::string& body) {
   json fields = json::object();
-  const slack::Form form = slack::Form::parse(body).value();
+  const Form form = Form::parse(body).value();
   for (const auto& field : form.fields()) fields[std::string(field.name)] = field.value;
   return fields;
 }
 
-bool longer_than(const json& fields, const char* name, std::size_t chars) {
-  return slack::utf8_length(fields.value(name, "")) > chars;
+std::string body_of_mail(const std::string& mail) {
+  std::string body = mail.substr(mail.find("\r\n\r\n"));
+  std::erase_if(body, [](char c) { return c == '\r' || c == '\n'; });
+  return from_base64(body);
 }
 
-slack::HttpResult serve_ntfy(ProviderRequest& request) {
+bool longer_than(const json& fields, const char* name, std::size_t chars) {
+  return utf8_length(fields.value(name, "")) > chars;
+}
+
+HttpResult serve_ntfy(ProviderRequest& request) {
   request.fields = json::parse(request.call.body);
   request.channel = "ntfy";
   request.to = request.fields["topic"];
@@ -40,14 +50,13 @@ slack::HttpResult serve_ntfy(ProviderRequest& request) {
 }
 
 // The numbers are those of Twilio's test credentials.
-slack::HttpResult serve_twilio(ProviderRequest& request) {
+HttpResult serve_twilio(ProviderRequest& request) {
   const json& fields = request.fields = form_fields(request.call.body);
   const bool text = request.call.url.ends_with("/2010-04-01/Accounts/AC1/Messages.json");
   request.channel = text ? "sms" : "voice";
   request.to = fields["To"];
   const auto has_login = [&](const char* login) {
-    const std::pair<std::string, std::string> header{"Authorization",
-                                                     "Basic " + slack::to_base64(login)};
+    const std::pair<std::string, std::string> header{"Authorization", "Basic " + to_base64(login)};
     return std::ranges::contains(request.call.headers, header);
   };
   const auto refuse = [](int status, int code, const std::string& message) {
@@ -82,7 +91,7 @@ slack::HttpResult serve_twilio(ProviderRequest& request) {
   return reply_with(valid ? 201 : 400, {{"status", "queued"}});
 }
 
-slack::HttpResult serve_pagerduty(ProviderRequest& request) {
+HttpResult serve_pagerduty(ProviderRequest& request) {
   const json& fields = request.fields = json::parse(request.call.body);
   const bool triggers = fields["event_action"] == "trigger";
   request.channel = triggers ? "pagerduty" : "withdrawal";
@@ -100,8 +109,8 @@ slack::HttpResult serve_pagerduty(ProviderRequest& request) {
   return {202, {}, {}, json{{"status", "success"}, {"dedup_key", fields["dedup_key"]}}.dump()};
 }
 
-// Only the chat 1001 has started the bot.
-slack::HttpResult serve_telegram(ProviderRequest& request) {
+// Of the chats with short ids, only 1001 has started the bot.
+HttpResult serve_telegram(ProviderRequest& request) {
   json& fields = request.fields = json::parse(request.call.body);
   const auto refuse = [](int status, const char* description) {
     return reply_with(status,
@@ -122,7 +131,8 @@ slack::HttpResult serve_telegram(ProviderRequest& request) {
     return reply_with(200, {{"ok", true}, {"result", true}});
   }
   request.to = fields["chat_id"];
-  if (request.to != "1001") return refuse(400, "Bad Request: chat not found");
+  if (request.to.size() < kLongChatIdDigits && request.to != "1001")
+    return refuse(400, "Bad Request: chat not found");
   if (longer_than(fields, "text", 4096)) return refuse(400, "Bad Request: message is too long");
   const json::json_pointer data("/reply_markup/inline_keyboard/0/0/callback_data");
   if (fields.value(data, "").size() > 64) return refuse(400, "Bad Request: BUTTON_DATA_INVALID");
@@ -130,7 +140,7 @@ slack::HttpResult serve_telegram(ProviderRequest& request) {
 }
 
 // The address is "https://rooms.test/KIND/NAME". The room "gone" has been deleted.
-slack::HttpResult serve_room(ProviderRequest& request) {
+HttpResult serve_room(ProviderRequest& request) {
   static const std::regex kRoom(R"(rooms\.test/(\w+)/([\w-]+))");
   std::smatch parts;
   std::regex_search(request.call.url, parts, kRoom);
@@ -151,7 +161,7 @@ slack::HttpResult serve_room(ProviderRequest& request) {
 
 }  // namespace
 
-slack::oncall::PagingSettings fake_provider_settings() {
+oncall::PagingSettings fake_provider_settings() {
   return {"https://page.test",
           {{"ntfy", {.url = "https://ntfy.test"}},
            {"pushover", {.url = "https://pushover.test", .secret = "pushover-token"}},
@@ -164,24 +174,45 @@ slack::oncall::PagingSettings fake_provider_settings() {
 }
 
 std::string acknowledgement_link_in(const std::string& text) {
-  static const std::regex kLink(R"(/paging/ack\?t=[\w-]+(?:&peer=[\w.%-]+)?)");
-  std::smatch found;
-  return std::regex_search(text, found, kLink) ? found.str() : "";
+  static const RE2 kLink(R"((/paging/ack\?t=[\w-]+(?:&peer=[\w.%-]+)?))");
+  std::string found;
+  RE2::PartialMatch(text, kLink, &found);
+  return found;
 }
 
 std::string ProviderRequest::text() const {
   if (call.mail) {
     const std::string& mail = call.body;
     const std::size_t subject = mail.find("Subject: ") + 9;
-    std::string body = mail.substr(mail.find("\r\n\r\n"));
-    std::erase_if(body, [](char c) { return c == '\r' || c == '\n'; });
-    return mail.substr(subject, mail.find("\r\nMessage-ID") - subject) + '\n' +
-           slack::from_base64(body);
+    return mail.substr(subject, mail.find("\r\nMessage-ID") - subject) + '\n' + body_of_mail(mail);
   }
-  for (const nlohmann::json* part : {&fields, &slack::child(fields, "data")}) {
-    if (part->contains("title")) return slack::string_at(*part, "title") + '\n' + fields.dump();
+  for (const nlohmann::json* part : {&fields, &child(fields, "data")}) {
+    if (part->contains("title")) return string_at(*part, "title") + '\n' + fields.dump();
   }
-  return fields.contains("Body") ? slack::string_at(fields, "Body") : fields.dump();
+  return fields.contains("Body") ? string_at(fields, "Body") : fields.dump();
+}
+
+std::string ProviderRequest::title() const {
+  static const RE2 kSpoken(R"(This is Muster\. (.*?)\.(?: Press 1 to acknowledge\.)?</Say>)");
+  std::string all = call.mail ? body_of_mail(call.body) : string_at(fields, "title");
+  if (RE2::PartialMatch(string_at(fields, "Twiml"), kSpoken, &all)) return decode_entities(all);
+  for (const char* path : {"/Body", "/text", "/data/title", "/payload/summary"}) {
+    if (const json::json_pointer at(path); all.empty() && fields.contains(at)) all = fields.at(at);
+  }
+  constexpr std::string_view kSender = "Muster: ";
+  if ((channel == "sms" || channel == "gateway") && all.starts_with(kSender))
+    all.erase(0, kSender.size());
+  return all.substr(0, all.find_first_of("\r\n"));
+}
+
+ProviderRequest::Volume ProviderRequest::volume() const {
+  const auto rings_if = [](bool is_urgent) { return is_urgent ? Volume::kRing : Volume::kQuiet; };
+  if (channel == "ntfy") return rings_if(number_at(fields, "priority") == 5);
+  if (channel == "pushover") return rings_if(string_at(fields, "priority") == "2");
+  if (channel == "webhook") return rings_if(true_at(fields.at("data"), "urgent"));
+  if (channel == "pagerduty") return rings_if(fields.at("payload").at("severity") != "warning");
+  if (call.mail) return rings_if(call.body.contains("Importance: high"));
+  return Volume::kUnknown;
 }
 
 std::string ProviderRequest::link() const {
@@ -197,16 +228,16 @@ TwilioCallback twilio_callback(const std::string& target,
   std::string text = "https://page.test" + target;
   for (const auto& [name, value] : form) {
     text += name + value;
-    body += slack::form_encode(name, value) + '&';
+    body += form_encode(name, value) + '&';
   }
   const std::vector<unsigned char> bytes(text.begin(), text.end());
   std::array<unsigned char, 20> digest{};
   HMAC(EVP_sha1(), auth_token.data(), static_cast<int>(auth_token.size()), bytes.data(),
        bytes.size(), digest.data(), nullptr);
-  return {std::move(body), slack::to_base64(std::string(digest.begin(), digest.end()))};
+  return {std::move(body), to_base64(std::string(digest.begin(), digest.end()))};
 }
 
-slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
+HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
   static const std::regex kCancellation(R"(/cancel_by_tag/(\w+)\.json)");
   static const std::regex kReceipt(R"(/receipts/(\w+)\.json\?token=pushover-token)");
   std::smatch found;
@@ -248,8 +279,8 @@ slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
   return reply_with(200, {{"status", 1}, {"receipt", receipt}});
 }
 
-slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
-  const slack::HttpCall& call = request.call;
+HttpResult FakeProviders::serve(ProviderRequest& request) {
+  const HttpCall& call = request.call;
   if (call.method == "OPTIONS") return {call.mail ? 250 : 405};
   if (call.url.ends_with("/clear")) {
     request.channel = "withdrawal";
@@ -263,6 +294,8 @@ slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
   if (call.url == "https://pagerduty.test/v2/enqueue") return serve_pagerduty(request);
   if (call.url.starts_with("https://gateway.test/")) {
     request.channel = "gateway";
+    request.fields = parse_json(call.body).value_or(nullptr);
+    request.to = string_at(request.fields, "to");
     return {.status = 202, .body = "0: Accepted for delivery"};
   }
   if (call.url.starts_with("https://monitor.test/")) {
@@ -276,8 +309,8 @@ slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
   }
   request.fields = json::parse(call.body);
   request.channel = request.fields["data"].contains("event") ? "event" : "webhook";
-  request.to = slack::string_at(request.fields["data"], "person");
+  request.to = string_at(request.fields["data"], "person");
   return {204};
 }
 
-}  // namespace simulation
+}  // namespace slack::fake

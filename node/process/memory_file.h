@@ -1,7 +1,7 @@
-// An unnamed file in memory. It keeps a download off the peer's heap and passes it to the worker
-// without a copy.
+// An unnamed file in memory, for passing bytes to another process or back.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 namespace node {
@@ -14,7 +14,9 @@ class MemoryFile {
   MemoryFile(const MemoryFile&) = delete;
   MemoryFile& operator=(const MemoryFile&) = delete;
 
+  // Another process that is given descriptor() then reads from the beginning.
   void append(std::string_view bytes);
+  [[nodiscard]] std::string read() const;
 
   [[nodiscard]] int descriptor() const { return descriptor_; }
   // The errno of the first operation that failed, or 0.
