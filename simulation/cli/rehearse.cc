@@ -9,6 +9,7 @@
 #include <iostream>
 #include <map>
 #include <thread>
+#include <tuple>
 
 #include "node/cli/common/progress.h"
 #include "simulation/cli/arguments.h"
@@ -17,6 +18,7 @@
 #include "simulation/rehearsal/stage.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/features/alerts/formats/monitors.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace simulation {
@@ -86,6 +88,7 @@ crdt::Result<std::vector<NightResult>> play_all(const rehearsal::Copy& copy,
   const std::size_t jobs = options.is_for_console ? 1
                                                   : std::clamp(std::thread::hardware_concurrency(),
                                                                1U, kRehearsalJobsMax);
+  std::ignore = slack::alerts::monitors();  // Otherwise each case would build that table again.
   node::cli::Progress progress("rehearsal");
   std::map<std::size_t, ForkedCall> running;  // By the index in `results`.
   for (std::size_t started = 0, done = 0; done < results.size(); ++done) {

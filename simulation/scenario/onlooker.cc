@@ -8,6 +8,7 @@
 #include "node/demo/interpreter/peer_admin.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/incident/model/pages.h"
 
 namespace simulation {
 namespace {
@@ -23,7 +24,8 @@ std::string with_ordinal(const std::string& text, std::size_t ordinal) {
 }  // namespace
 
 const nlohmann::json& Onlooker::get(const std::string& path) {
-  const auto reply = node::cli::PeerAdmin{backend_, peer_}.call("GET", "/api/v1/" + path);
+  const auto reply = node::cli::PeerAdmin{backend_, peer_}.call(
+      "GET", path.starts_with('/') ? path : "/api/v1/" + path);
   const bool is_read = reply && reply->status == 200;
   if (!is_read) state_.unread = path;
   auto& [text, parsed] = bodies_[path];
@@ -57,6 +59,7 @@ VisibleState Onlooker::look_at(int peer) {
   peer_ = peer;
   read_incidents();
   read_alerts();
+  read_settings();
   read_schedules();
   read_announcements();
   read_personas();
@@ -175,16 +178,23 @@ void Onlooker::read_texts(const std::string& path, VisibleIncident& into) {
 // Of several pages for one target, one that rings counts, or else the newest.
 void Onlooker::read_pages(const nlohmann::json& incident, const std::string& key) {
   for (const nlohmann::json& page : child(incident, "pages")) {
-    if (!cast_.contains(person(child(page, "started_by")))) continue;  // It is an alert's.
     std::string target = string_at(page, "policy");
     if (target.empty() && !child(page, "people").empty())
       target = person(page.at("people").front());
     const std::string owner = concat("the page for ", target, " in ", key);
+    const std::string starter = person(child(page, "started_by"));
+    if (cast_.contains(starter)) {
+      requested_pages_.insert(owner);
+    } else if (starter != slack::incident::kPagerActor || !requested_pages_.contains(owner)) {
+      continue;  // It is an alert's.
+    }
     const std::string state = string_at(page, "state");
     const bool rings = state == "escalating" || state == "unanswered";
+    state_.pages[string_at(page, "id")] = {owner, rings};
     if (!rings && value_of(state_.facts, owner) == kRinging) continue;
     if (!rings && string_at(incident, "state") == "resolved") continue;  // It is over for good.
-    state_.firings[owner] = {string_at(page, "started_at")};
+    state_.firings[owner] = {.since = string_at(page, "started_at"),
+                             .is_from_merge = !cast_.contains(starter)};
     const std::string answer = string_at(child(page, "answer"), "kind");
     add_answer(owner, concat("page for ", cast_.contains(target) ? "@" : "", target),
                rings            ? kRinging
@@ -222,6 +232,15 @@ void Onlooker::add_answer(const std::string& key, const std::string& name, const
 }
 
 // --- The rest ---
+
+void Onlooker::read_settings() {
+  for (const nlohmann::json& row : child(get("/config"), "keys")) {
+    const std::string key = string_at(row, "key");
+    if (key == "incident/applied") continue;  // It has the time of the last `apply`.
+    add("the setting " + key,
+        {slack::json_text(child(row, "value")), {key.substr(key.rfind('/') + 1)}});
+  }
+}
 
 void Onlooker::read_schedules() {
   for (const nlohmann::json& row : child(get("schedules"), "schedules")) {

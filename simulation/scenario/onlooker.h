@@ -6,6 +6,7 @@
 
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,7 +33,14 @@ struct VisibleIncident {
 struct VisibleFiring {
   std::string since;
   std::string severity{};
-  std::string alert{};  // Its id.
+  std::string alert{};         // Its id.
+  bool is_from_merge = false;  // It began only then, so it can be at an earlier step.
+};
+
+// Each side of a partition can start a page for the same target, so several can have one key.
+struct VisiblePage {
+  std::string key;
+  bool rings = false;
 };
 
 struct VisibleState {
@@ -40,13 +48,17 @@ struct VisibleState {
   std::vector<Telling> conflicts;
   std::map<std::string, std::vector<VisibleIncident>> incidents;  // By channel_key(), oldest first.
   std::map<std::string, VisibleFiring> firings;                   // By key.
+  std::map<std::string, VisiblePage> pages;                       // By id.
   std::string unread;  // A path for which the API gave an error.
 };
 
 class Onlooker {
  public:
-  Onlooker(node::cli::ClusterBackend& backend, const node::cli::Cast& cast)
-      : backend_(backend), cast_(cast) {}
+  // `requested_pages` gets the keys of the pages that people start. The onlookers of two runs share
+  // it, because a playbook's page is Muster's own if only a merge has selected that playbook.
+  Onlooker(node::cli::ClusterBackend& backend, const node::cli::Cast& cast,
+           std::set<std::string>& requested_pages)
+      : backend_(backend), cast_(cast), requested_pages_(requested_pages) {}
 
   // REQUIRES a running peer.
   [[nodiscard]] VisibleState look_at(int peer);
@@ -56,7 +68,7 @@ class Onlooker {
   [[nodiscard]] std::string channel_key(const std::string& id);
 
  private:
-  // The result is valid until the next call with this path. It is null after an error.
+  // A relative path is below /api/v1. The result is valid until the next call with this path. It is null after an error.
   const nlohmann::json& get(const std::string& path);
   [[nodiscard]] std::string person(const nlohmann::json& id_or_person) const;
   [[nodiscard]] const std::string& first_text_of(const std::string& id, const std::string& text);
@@ -70,12 +82,14 @@ class Onlooker {
   void read_texts(const std::string& path, VisibleIncident& into);
   void read_pages(const nlohmann::json& incident, const std::string& key);
   void read_alerts();
+  void read_settings();
   void read_schedules();
   void read_announcements();
   void read_personas();
 
   node::cli::ClusterBackend& backend_;
   const node::cli::Cast& cast_;
+  std::set<std::string>& requested_pages_;
   int peer_ = 0;
   VisibleState state_;
   std::map<std::string, std::string> first_texts_;  // By id.

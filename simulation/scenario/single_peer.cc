@@ -67,6 +67,17 @@ bool has_same_firing(const VisibleState& state, const std::string& key,
          seen->second.severity == firing.severity;
 }
 
+// Whether a peer has changed a fact without knowing something that outweighs any such change: that
+// the alert is resolved, or that the incident which it declares has been declared.
+bool is_outweighed(const std::string& key, const VisibleState& own, const VisibleState& single) {
+  const auto fact = single.facts.find(key);
+  if (fact == single.facts.end()) return false;
+  if (single.firings.contains(key))
+    return fact->second.value == "resolved" && value_of(own.facts, key) != "resolved";
+  const std::string title = "the title of " + fact->second.incident;
+  return single.facts.contains(title) && !own.facts.contains(title);
+}
+
 // The command that a page's button or link stands for, or "".
 std::string answer_of_button(const std::string& label) {
   if (has_phrase(label, "ack") || has_phrase(label, "acknowledge")) return "ack";
@@ -101,12 +112,12 @@ SinglePeer::SinglePeer(VirtualBackend& cluster, cli::DemoSession& session,
                        const cli::Situation& start, cli::SettingsReader read_settings)
     : cluster_(cluster),
       cluster_session_(session),
-      cluster_onlooker_(cluster, session.controls().cast()),
+      cluster_onlooker_(cluster, session.controls().cast(), requested_pages_),
       start_(as_one_peer(start)),
       backend_({cluster.cluster().options().seed, start_, 1,
                 cluster.now().wall + VirtualBackend::kWarmUp}),
       session_(backend_, 1, std::move(read_settings), {.out = output_}),
-      onlooker_(backend_, session_.controls().cast()) {}
+      onlooker_(backend_, session_.controls().cast(), requested_pages_) {}
 
 // --- Following the cluster ---
 
@@ -190,6 +201,7 @@ void SinglePeer::replay(Step step, const std::string& reply) {
     ++refusals_;
     return output_.str("");
   }
+  for (const auto& [id, page] : own.after.pages) pages_[id] = page;
   peers_used_[step.user].insert(step.peer);
   Effect single{onlooker_.look_at(1)};
   const bool is_replayed = perform_on_same_targets(step, own, single);
@@ -204,7 +216,9 @@ void SinglePeer::replay(Step step, const std::string& reply) {
   for (const std::string& key : touched) {
     // The single peer is no guide to a fact that it had wrong, unless it has now changed it.
     const bool was_expected = expected_.erase(key) > 0;
-    if (changed.contains(key) && (was_expected || !is_replayed)) expect(key, own.after.facts);
+    if (changed.contains(key) && (was_expected || !is_replayed) &&
+        !is_outweighed(key, own.before, single.before))
+      expect(key, own.after.facts);
     if (!step.user.empty()) concerns_[key].people.insert(step.user);
     concerns_[key].period = period_;
   }
@@ -269,6 +283,12 @@ void SinglePeer::answer_same_alerts(const Step& step, const Effect& own, Effect&
   }
 }
 
+bool SinglePeer::knows_all_pages(const VisibleState& own, const std::string& key) const {
+  return own.firings.contains(key) && std::ranges::none_of(pages_, [&](const auto& one) {
+           return one.second.key == key && one.second.rings && !own.pages.contains(one.first);
+         });
+}
+
 // A command passes on nothing that its own peer did not know. Nor does it silence that, or
 // anything that its own peer left ringing.
 void SinglePeer::keep_other_pages_ringing(const Step& step, const Effect& own,
@@ -289,8 +309,9 @@ void SinglePeer::keep_other_pages_ringing(const Step& step, const Effect& own,
     // A maintenance window is meant for alerts that nobody has seen yet.
     if (value_of(single.before.facts, key) != kRinging || now == kRinging || now == "maintenance")
       continue;
-    if (has_same_firing(own.before, key, firing) && value_of(own.after.facts, key) != kRinging)
-      continue;
+    const bool was_seen = firing.alert.empty() ? knows_all_pages(own.before, key)
+                                               : has_same_firing(own.before, key, firing);
+    if (was_seen && value_of(own.after.facts, key) != kRinging) continue;
     expected_[key] = {kRinging};  // It has no name, so no message can excuse its silence.
   }
 }
@@ -340,14 +361,17 @@ Comparison SinglePeer::compare_now() {
                            [](const std::string& key) { return key.contains("the persona"); });
   for (const auto& [state, session] :
        {std::pair(&healed, &cluster_session_), std::pair(&single, &session_)}) {
-    if (!state->unread.empty()) return {{{"the API does not answer /api/v1/" + state->unread, {}}}};
+    if (!state->unread.empty()) return {{{"the API does not answer " + state->unread, {}}}};
     for (const std::string_view name : cli::kDemoUsers) {
       if (!has_same_personas) break;
       state->facts[crdt::concat("the profile of ", name)] = {
           session->personas().draw_profile(std::string(name))};
     }
-    std::erase_if(state->facts, [this](const auto& entry) {
-      return (!has_top_ && entry.first.starts_with(kFirstTaskKey)) ||
+    std::erase_if(state->facts, [&](const auto& entry) {
+      const auto firing = healed.firings.find(entry.second.owner);
+      return (entry.second.kind == Observable::Kind::kPaged && firing != healed.firings.end() &&
+              firing->second.is_from_merge) ||
+             (!has_top_ && entry.first.starts_with(kFirstTaskKey)) ||
              (has_wrong_clock_ && entry.second.kind == Observable::Kind::kTime);
     });
   }

@@ -63,6 +63,7 @@ class SinglePeer {
   [[nodiscard]] bool perform_on_same_targets(const Step& step, Effect& own, Effect& single);
   bool answer_alert(const Step& step, const std::string& id, const std::string& answer);
   void answer_same_alerts(const Step& step, const Effect& own, Effect& single);
+  [[nodiscard]] bool knows_all_pages(const VisibleState& own, const std::string& key) const;
   void keep_other_pages_ringing(const Step& step, const Effect& own, const Effect& single);
   void note_ended_work(const Step& step, const Effect& own, const Effect& single);
   void expect(const std::string& key, const Observables& from);
@@ -70,6 +71,7 @@ class SinglePeer {
 
   VirtualBackend& cluster_;
   node::cli::DemoSession& cluster_session_;
+  std::set<std::string> requested_pages_;
   Onlooker cluster_onlooker_;
   node::cli::Situation start_;
   VirtualBackend backend_;
@@ -86,6 +88,7 @@ class SinglePeer {
   bool has_top_ = false;  // Otherwise nobody has decided on the order of tasks.
   bool has_wrong_clock_ = false;
   Observables expected_;  // Replaces the single peer's facts until the next change to each.
+  std::map<std::string, VisiblePage> pages_;  // Of all peers, as last seen.
   std::map<std::string, Concern> concerns_;
   std::multimap<std::string, Difference> ended_work_;  // By the key of the fact that ended it.
   std::vector<Telling> messages_;

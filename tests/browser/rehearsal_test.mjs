@@ -93,7 +93,7 @@ const WEAKNESSES = {
   "a long delay": [
     (file) => {
       file.policies.slow = { ...file.policies["t3-api"], delay: "20m" };
-      file.services["t3-api"].routes = [{ match: { env: "secret-.*" }, policy: "slow" }];
+      file.services["t3-api"].routes = [{ match: { env: "secret-*" }, policy: "slow" }];
     },
     /^The first ring for t3-api comes after 20 min\./,
   ],
@@ -164,7 +164,7 @@ test("each finding's scenario runs, and shows what the finding says", async () =
 
 test("a backup gives the same findings without a peer", async () => {
   const backup = join(peer.folder, "peer", "company.backup");
-  await muster("backup", "--config", peer.config, backup);
+  await muster("backup", "--config", peer.config, "--to", backup);
   const { stdout } = await rehearse("--backup", backup, "--json");
   const timeless = (one) => texts(one).map((text) => text.replace(/^From [^,]*/, ""));
   assert.deepEqual(timeless(JSON.parse(stdout)), timeless(report));

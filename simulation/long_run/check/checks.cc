@@ -70,7 +70,7 @@ constexpr PromiseInfo kPromises[] = {
     {Promise::kInsightsAreTrue, "insights-are-true",
      "Insights agrees with a count of those messages' pages."},
     {Promise::kSelfAlertHasACause, "self-alert-has-a-cause",
-     "Muster raises no alert about itself without a cause, and rings only for lost pages."},
+     "Muster raises no alert about itself without a cause, and rings only if pages can be lost."},
 };
 
 }  // namespace

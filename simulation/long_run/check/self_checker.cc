@@ -86,8 +86,8 @@ std::vector<std::string> SelfChecker::check() {
     if (!checked_.emplace(string_at(one, "id"), began).second) continue;
     const nlohmann::json whole = peer_.call("GET", "/api/v1/alerts/" + string_at(one, "id")).body();
     const std::string code = string_at(whole.at("labels"), "finding");
-    const bool may_ring =
-        code == "lost-pages" || code == "nobody-to-page" || code == "revoked-token";
+    const bool may_ring = code == "lost-pages" || code == "nobody-to-page" ||
+                          code == "revoked-token" || code == "lone-peer";
     const bool is_too_loud = slack::true_at(one, "urgent") && !may_ring;
     titles.push_back(crdt::concat(code, " at ", moment_text(began), ": ", string_at(one, "title")));
     if (!is_too_loud && has_cause(code, began)) continue;

@@ -25,7 +25,8 @@ std::string run_in_demo(const std::string& file, int code) {
 
 // Removes what surrounds the transcript, which begins with a comment, and its ids and times.
 std::string comparable(const std::string& output) {
-  static const std::regex kVarying(R"(\w{3} \d+ \w{3}  |\d\d:\d\d:\d\d|new[0-9a-f]{16}|All peers have stopped.\n)");
+  static const std::regex kVarying(
+      R"(\w{3} \d+ \w{3}  |\d\d:\d\d:\d\d|new[0-9a-f]{16}|All peers have stopped.\n)");
   return std::regex_replace(output.substr(std::min(output.size(), output.find("# "))), kVarying,
                             "");
 }

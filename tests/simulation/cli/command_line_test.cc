@@ -158,8 +158,9 @@ TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
 
 TEST_F(CommandLine, ItsHelpIsAboutScenarios) {
   EXPECT_THAT(ran({"--help"}).output,
-              testing::AllOf(testing::HasSubstr("muster rehearse"), testing::HasSubstr("--scenario"),
-                             testing::HasSubstr("--help-all"), testing::Not(testing::HasSubstr("--inject"))));
+              testing::AllOf(testing::HasSubstr("muster rehearse"),
+                             testing::HasSubstr("--scenario"), testing::HasSubstr("--help-all"),
+                             testing::Not(testing::HasSubstr("--inject"))));
 }
 
 TEST_F(CommandLine, ItsFullHelpNamesEveryFault) {

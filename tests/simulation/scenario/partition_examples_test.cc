@@ -24,6 +24,16 @@ void run_examples_in(const std::string& folder) {
 
 TEST(PartitionExamples, AllPass) { run_examples_in("partitions"); }
 
+TEST(PartitionExamples, AreJudgedRightlyByTheComparison) {
+  for (const std::string name :
+       {"cut-off-page", "file-applied-again", "playbook-matched-for-a-while",
+        "unseen-incident-page", "unseen-page"}) {
+    tests::Process run({tests::muster_binary() + "-sim", "--compare", "--scenario",
+                        tests::source_dir() + "/simulation/examples/partitions/" + name + ".txt"});
+    EXPECT_EQ(run.finish(), 0) << name << '\n' << run.output();
+  }
+}
+
 TEST(SelfAlertExamples, AllPass) { run_examples_in("self-alerts"); }
 
 TEST(PagingExamples, AllPass) { run_examples_in("paging"); }

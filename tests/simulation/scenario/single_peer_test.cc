@@ -134,7 +134,18 @@ TEST(SinglePeer, AnAlertThatThePersonHasNotSeenKeepsPaging) {
 
 TEST(SinglePeer, APageThatTheAnswersPeerHasNotSeenKeepsPaging) {
   EXPECT_EQ(compared("1> /ir declare Down\npartition 1\n1> /ir page @bob\n2> /ir page @bob\n"
-                     "@bob 1> /ir ack\n").silent_text(), "");
+                     "@bob 1> /ir ack\n")
+                .silent_text(),
+            "");
+}
+
+TEST(SinglePeer, APlaybookThatMatchesOnlyAfterTheMergeIsNoDifference) {
+  const std::string merged =
+      "apply {playbooks: {big: {match: {service: checkout, severity: SEV1}, page: checkout}}}\n"
+      "1> /ir declare Down\npartition 1\n@bob 2> /ir service checkout\n@bob 1> /ir sev 1\n"
+      "heal\nphone ann\nexpect was woken\n";
+  EXPECT_TRUE(compared(merged).differences.empty());
+  EXPECT_TRUE(compared(merged + "/ir ack\n").differences.empty());
 }
 
 TEST(SinglePeer, NotesThatShareANumberAreNoDifference) {
@@ -154,7 +165,7 @@ TEST(SinglePeer, SeesAChangeOfEachKind) {
       {"/ir impact: few", "the impact"},
       {"/ir ack", "\"acknowledged\""},
       {"/ir page @lee", "the page for lee"},
-
+      {"apply {policies: {checkout: {steps: [{notify: [{person: lee}]}]}}}", "policies/checkout"},
       {"/ir oncall give @lee 2h", "the shift of lee"},
       {"/ir maintenance checkout 1h", "the maintenance"},
       {"status :palm_tree:", "the profile of ann"},

@@ -127,13 +127,13 @@ TEST(ScenarioFile, SpacingCommentsAndLineEndingsChangeNoMeaning) {
                                        "phone bob",
                                        "@lee ack",
                                        "channel #db",
-"provider twilio down",
-"provider twilio up",
-"site oslo 1 2",
-"site oslo down",
-"site oslo up",
-"2> heartbeat backup fails",
-"3> api PATCH /settings/retention {days: 400}",
+                                       "provider twilio down",
+                                       "provider twilio up",
+                                       "site oslo 1 2",
+                                       "site oslo down",
+                                       "site oslo up",
+                                       "2> heartbeat backup fails",
+                                       "3> api PATCH /settings/retention {days: 400}",
                                        "clock 1 -5m"};
   crdt::Rng rng({});
   const auto pick = [&](const std::vector<std::string>& all) { return all[rng.below(all.size())]; };
@@ -181,8 +181,8 @@ TEST(ScenarioFile, NoAddressOfAnyProviderSurvivesInItsSettings) {
   }
   const std::string contained = contain_settings(file, sample_cast(), "http://phones").file.dump();
   EXPECT_THAT(contained, testing::Not(HasSubstr("outside")));
-  EXPECT_THAT(contained,
-              testing::AllOf(HasSubstr("\"voice\":"), HasSubstr("http://phones/rooms.test/mattermost/teams")));
+  EXPECT_THAT(contained, testing::AllOf(HasSubstr("\"voice\":"),
+                                        HasSubstr("http://phones/rooms.test/mattermost/teams")));
 }
 
 }  // namespace scenarios
