@@ -5,6 +5,19 @@
 #include "slack/domain/oncall/contacts/provider.h"
 
 namespace simulation::rehearsal {
+namespace {
+
+// A failure lasts, so whoever has not rung by the turn of their last contact never does.
+std::chrono::seconds longest_first_delay(const Night& night) {
+  std::chrono::seconds longest{0};
+  for (const std::string& handle : night.staffing->first) {
+    for (const auto& contact : contacts_in(*night.chain, handle))
+      longest = std::max(longest, contact.after);
+  }
+  return longest;
+}
+
+}  // namespace
 
 Rings first_ring_of(Rings rings) {
   if (rings.empty()) return rings;
@@ -42,9 +55,11 @@ std::set<Weakness> weaknesses_of(const Night& night, const Outage& failure, cons
 
 bool is_decided(const Night& night, const Outage& failure, const Rings& rings,
                 std::chrono::seconds elapsed) {
+  if (rings.empty()) return false;
+  const std::chrono::seconds waited = elapsed - rings.front().after - kFirstRingLasts;
   return std::ranges::none_of(weaknesses_of(night, failure, rings), [&](Weakness one) {
-    return fails_rehearsal(one) || one == Weakness::kAlone ||
-           (one == Weakness::kMuted && elapsed <= rings.front().after + kFirstRingLasts);
+    return one == Weakness::kAlone || (one == Weakness::kMuted && waited.count() <= 0) ||
+           (one == Weakness::kMissed && waited <= longest_first_delay(night));
   });
 }
 

@@ -55,7 +55,7 @@ Rings Stage::rings_since(crdt::WallTime fired) {
   Rings rings;
   for (const node::cli::PhoneMessage& one : all) {
     if (!one.rings || one.link.empty() || !one.title.contains(kRehearsedAlert)) continue;
-    const auto after = std::chrono::floor<std::chrono::seconds>(one.at - fired);
+    const auto after = std::chrono::round<std::chrono::seconds>(one.at - fired);
     rings.push_back({one.person, one.contact, std::max<std::chrono::seconds>(after, 0s)});
   }
   return rings;

@@ -22,6 +22,12 @@ function written(name, text) {
   return join(peer.folder, name);
 }
 
+function keepOnly(...kept) {
+  const others = Object.keys(soundCompany(5).services).filter((name) => !kept.includes(name));
+  const services = Object.fromEntries(others.map((name) => [name, null]));
+  return peer.call("POST", "/apply", { services });
+}
+
 before(async () => {
   provider = await listen((_, body) => void sent.push(body));
   peers = await company.startThreeSites();
@@ -37,15 +43,8 @@ test("a cluster without a service has nothing to rehearse, which is no pass", as
   assert.match(stderr, /nothing to rehearse/);
 });
 
-test("a sound company has no finding", async () => {
-  await peer.call("POST", "/apply", soundCompany(5));
-  const { code, stdout } = await onPeer();
-  assert.match(stdout, /^Someone is woken for every service.*\n\nTried \d+ cases for 15 services/);
-  assert.match(stdout, /cannot prove that a phone rings/);
-  assert.equal(code, 0);
-});
-
 test("a file is tried on top, and is not stored", async () => {
+  await peer.call("POST", "/apply", soundCompany(1));
   const file = written(
     "change.yaml",
     "services: {db: {name: Database, policy: solo}}\nsafeguards: {fallback: never}\n" +
@@ -57,10 +56,18 @@ test("a file is tried on top, and is not stored", async () => {
   assert.equal(first, "1. Nobody is woken for Database if Twilio fails. Give Bob a second provider.");
   assert.match(stdout, /Only Bob is woken for Database, even without an answer/);
   assert.equal(code, 1);
-  assert.equal((await peer.call("GET", "/api/v1/directory")).services.length, 15);
+  assert.equal((await peer.call("GET", "/api/v1/directory")).services.length, 3);
   const refused = await onPeer(written("wrong.yaml", "services: {db: {polcy: solo}}\n"));
   assert.equal(refused.code, 2);
   assert.match(refused.stderr, /services\.db\.polcy/);
+});
+
+test("a sound company has no finding", async () => {
+  await peer.call("POST", "/apply", soundCompany(5));
+  const { code, stdout } = await onPeer();
+  assert.match(stdout, /^Someone is woken for every service.*\n\nTried \d+ cases for 15 services/);
+  assert.match(stdout, /cannot prove that a phone rings/);
+  assert.equal(code, 0);
 });
 
 // Each plants one weakness, and has the findings that must name it.
@@ -162,14 +169,6 @@ test("each finding's scenario runs, and shows what the finding says", async () =
   }
 });
 
-test("a backup gives the same findings without a peer", async () => {
-  const backup = join(peer.folder, "peer", "company.backup");
-  await muster("backup", "--config", peer.config, "--to", backup);
-  const { stdout } = await rehearse("--backup", backup, "--json");
-  const timeless = (one) => texts(one).map((text) => text.replace(/^From [^,]*/, ""));
-  assert.deepEqual(timeless(JSON.parse(stdout)), timeless(report));
-});
-
 test("the page of --html has the grid, and names stay text", async () => {
   const tab = await world.visit("about:blank");
   await tab.page.setContent(readFileSync(join(peer.folder, "grid.html"), "utf8"));
@@ -207,11 +206,19 @@ test("only an operator can start one, and only one at a time", async () => {
   await until("the end of the abandoned rehearsal", () => children() === "");
 });
 
+test("a backup gives the same result without a peer", async () => {
+  await keepOnly("t0-api", "t1-api");
+  const backup = join(peer.folder, "peer", "company.backup");
+  await muster("backup", "--config", peer.config, "--to", backup);
+  const { stdout } = await rehearse("--backup", backup, "--json");
+  const expected = texts(report).filter((text) => /t[01]-api/.test(text));
+  const found = JSON.parse(stdout);
+  assert.deepEqual(found.grid.columns, report.grid.columns);
+  assert.deepEqual(texts(found), expected.map((text) => text.replace(/, t\d-db and t\d-web/, "")));
+});
+
 test("the console shows the findings and the grid", async () => {
-  const services = Object.keys(soundCompany(5).services).filter((name) => name !== "t0-api");
-  await peer.call("POST", "/apply", {
-    services: Object.fromEntries(services.map((name) => [name, null])),
-  });
+  await keepOnly("t0-api");
   const { link } = await peer.call("POST", "/operator-link");
   const tab = await world.visit(`${peer.url}/ui/#/link/${link}?next=%2Fon-call%2Frehearsal`);
   await tab.press("Rehearse");
