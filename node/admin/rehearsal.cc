@@ -27,6 +27,17 @@ std::set<std::string> providers_of_cluster(const ReplicaConfig& config) {
   return names;
 }
 
+std::vector<std::string> unreachable_peer_notes(const AdminContext& context) {
+  std::vector<std::string> notes;
+  if (context.peer == nullptr) return notes;
+  for (const gossip::PeerStatus& peer : context.peer->status()) {
+    if (peer.state != "linked" && peer.member != "alive")
+      notes.push_back("The peer " + peer.name +
+                      " is unreachable now, but is rehearsed as running.");
+  }
+  return notes;
+}
+
 void reply_with_copy(AdminContext& context, const AdminRequest& request, nlohmann::json file,
                      bool is_to_rehearse) {
   static constexpr slack::LongKind kCopies{
@@ -37,6 +48,7 @@ void reply_with_copy(AdminContext& context, const AdminRequest& request, nlohman
   const auto copier = std::make_shared<RehearsalCopier>(
       view_of_peer(context), **stored, std::move(file), request.query.at("prune") == "true");
   copier->copy.peers = copied_peers(copier->peer, providers_of_cluster(context.config));
+  copier->copy.notes = unreachable_peer_notes(context);
   const auto work = [=, exchange = request.http.exchange](AdminContext& later,
                                                           slack::Budget& budget) {
     while (const std::size_t weight = copier->steps.run_next()) {

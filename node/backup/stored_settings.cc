@@ -121,6 +121,11 @@ crdt::Result<std::string> rehearsal_copy_of_backup(const NamedFile& file, nlohma
   RehearsalCopier copier(view, *std::move(settings), std::move(on_top), prune);
   copier.copy.peers = std::move(peers);
   copier.steps.run_all();
+  if (shared.contains("twilio") || shared.contains(std::string(slack::oncall::kPagerDuty))) {
+    copier.copy.notes.emplace_back(
+        "A backup hides the providers' settings. It is assumed that Twilio can both text and call, "
+        "and that each PagerDuty service has its key.");
+  }
   return copier.text();
 }
 

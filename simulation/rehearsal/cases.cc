@@ -63,6 +63,11 @@ std::vector<slack::oncall::Contact> contacts_in(const Chain& chain, const std::s
   return slack::oncall::contacts_in_entry(slack::json_text(entry));
 }
 
+bool has_only_slack(const Chain& chain, const std::string& handle) {
+  const auto contacts = contacts_in(chain, handle);
+  return contacts.size() == 1 && contacts.front().provider->name == slack::oncall::kDirectMessages;
+}
+
 // --- The installation ---
 
 crdt::Result<Installation> installation_of(const Copy& copy) {
@@ -126,13 +131,15 @@ Outage Installation::as_felt_by(const Chain& chain, Outage failure) const {
 crdt::WallTime Night::begins() const {
   const auto [start, end] =
       std::ranges::max(staffing->times, {}, [](const auto& one) { return one.second - one.first; });
-  return end - start > 2 * kAfterHandoff ? start + kAfterHandoff : start;
+  return (end - start > 2 * kAfterHandoff ? start + kAfterHandoff : start) - chain->delay;
 }
 
 std::chrono::seconds Night::length() const {
   return chain->delay +
          std::min<std::chrono::seconds>(chain->round + kRoundMargin, kWatchedRoundMax);
 }
+
+bool Night::is_cut_short() const { return chain->round + kRoundMargin > kWatchedRoundMax; }
 
 std::vector<Night> nights_of(const Copy& copy) {
   std::vector<Night> all;
@@ -186,7 +193,11 @@ std::string failure_lines(const Installation& installation, const Night& night,
 }
 
 std::string closing_lines(const Night& night) {
-  return "sleep " + crdt::compact_duration(night.length()) + "\nphones\n";
+  std::string text = "sleep " + crdt::compact_duration(night.length()) + "\nphones\n";
+  for (const auto& [handle, name] : night.chain->names) {
+    if (has_only_slack(*night.chain, handle)) text += "dm " + handle + '\n';
+  }
+  return text;
 }
 
 }  // namespace simulation::rehearsal

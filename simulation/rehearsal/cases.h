@@ -49,6 +49,7 @@ struct Installation {
 [[nodiscard]] std::string label_of_provider(const std::string& name);
 [[nodiscard]] std::vector<slack::oncall::Contact> contacts_in(const Chain& chain,
                                                               const std::string& handle);
+[[nodiscard]] bool has_only_slack(const Chain& chain, const std::string& handle);
 
 // A chain with one set of people, which is tried under each failure.
 struct Night {
@@ -56,10 +57,12 @@ struct Night {
   const Staffing* staffing = nullptr;
   std::size_t turn = 0;  // How many earlier alerts a step that takes turns has had.
 
-  // The time of the scenario's first step.
+  // The time of the scenario's first step. After the policy's delay, the staffing is on call.
   [[nodiscard]] crdt::WallTime begins() const;
   // How long the alert is watched, at most.
   [[nodiscard]] std::chrono::seconds length() const;
+  // Whether the round outlasts the two hours for which it is watched.
+  [[nodiscard]] bool is_cut_short() const;
 };
 
 [[nodiscard]] std::vector<Night> nights_of(const Copy& copy);

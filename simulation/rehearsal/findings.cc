@@ -20,6 +20,7 @@ using crdt::concat;
 using slack::oncall::Interval;
 
 constexpr std::size_t kNamedInFindingMax = 3;
+constexpr const char* kShortenWaits = "Shorten the waits of its policy.";
 
 // A finding's text, without its times and its services. Those go between `before` and `after`.
 struct Wording {
@@ -43,7 +44,8 @@ class CaseWording {
         chain_(*night.chain),
         staffing_(*night.staffing),
         failure_(failure),
-        rings_(rings) {}
+        rings_(rings),
+        within_(night.is_cut_short() ? " within two hours" : "") {}
 
   [[nodiscard]] Wording of(Weakness weakness) const {
     const std::string cause = failure_.empty() ? ""
@@ -51,7 +53,8 @@ class CaseWording {
                                                         failure_.size() == 1 ? " fails" : " fail");
     switch (weakness) {
       case Weakness::kNobody:
-        return {"nobody is woken for ", concat(cause, ". ", advice(staffing_.first, false))};
+        return {"nobody is woken for ",
+                concat(within_, cause, ". ", advice(staffing_.first, false))};
       case Weakness::kMissed:
         return {who_is(staffing_.first) + " not woken for ",
                 concat(cause, ". ", instead(), " ", advice(staffing_.first, false))};
@@ -72,7 +75,8 @@ class CaseWording {
                                         " away. Name someone else in that step.")};
       case Weakness::kAlone:
         return {concat("only ", who_is(woken_first()), " woken for "),
-                ", even without an answer. Add a backup or a fallback."};
+                concat(within_, ", even without an answer. ",
+                       within_.empty() ? "Add a backup or a fallback." : kShortenWaits)};
     }
     std::unreachable();
   }
@@ -140,20 +144,27 @@ class CaseWording {
     if (installation_.loses_all_peers(failure_)) return "Add a peer at another site.";
     if (people.empty()) return "Put someone on call.";
     bool has_failing_contact = false;
+    std::set<std::string> kinds;
+    std::chrono::seconds delay{0};
     for (const std::string& handle : people) {
       for (const slack::oncall::Contact& contact : contacts_in(chain_, handle)) {
+        kinds.emplace(contact.provider->name);
+        delay = std::max(delay, contact.after);
         if (for_muted_phone && !contact.provider->rings_muted_phone) continue;
         if (std::string text = advice_about(*contact.provider); !text.empty()) return text;
         has_failing_contact |= std::ranges::any_of(contact.provider->carriers(),
                                                    std::bind_front(&CaseWording::has_failed, this));
       }
     }
+    if (kinds == std::set{std::string(slack::oncall::kPagerDuty)})
+      return has_failing_contact ? "Add a person to that step." : "Set that service's routing key.";
     const std::string give = "Give " + names(people);
     if (has_failing_contact)
       return concat(give, failure_.size() == 1 ? " a second" : " another", " provider",
                     for_muted_phone ? " that can." : ".");
-    return give + (for_muted_phone ? " Pushover, SMS or a call, without a delay."
-                                   : " a contact without a delay.");
+    if (for_muted_phone) return give + " Pushover, SMS or a call, without a delay.";
+    if (kinds.empty()) return give + " a contact that Muster can send to.";
+    return delay.count() > 0 ? give + " a contact without a delay." : kShortenWaits;
   }
 
   const Installation& installation_;
@@ -161,6 +172,7 @@ class CaseWording {
   const Staffing& staffing_;
   const Outage& failure_;
   const Rings& rings_;
+  std::string within_;
 };
 
 bool follows_from_less(const NightResult& result, const Outage& failure, Weakness weakness) {

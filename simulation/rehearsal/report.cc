@@ -127,7 +127,7 @@ nlohmann::json report_of(const Copy& copy, const Installation& installation, int
   nlohmann::json report{{"findings", nlohmann::json::array()},
                         {"grid", grid_json(installation, failures, results)},
                         {"cases", cases_json(installation, results)},
-                        {"notes", copy.skipped}};
+                        {"notes", copy.notes}};
   std::size_t failed = 0;
   for (const Finding& one : findings_of(copy, installation, results)) {
     failed += fails_rehearsal(one.weakness) ? 1 : 0;
@@ -140,8 +140,7 @@ nlohmann::json report_of(const Copy& copy, const Installation& installation, int
                                           at_once == 1 ? "one site or provider fails."
                                                        : "two sites or providers fail.");
   const std::string parts = slack::comma_list(installation.parts, &Part::label);
-  report["notes"].push_back(concat("Tried ", plural(report["cases"].size(), "case"), " for ",
-                                   plural(report["grid"]["rows"].size(), "service"), " until ",
+  report["notes"].push_back(concat("Tried ", plural(report["cases"].size(), "case"), " until ",
                                    slack::absolute_time(copy.range.second),
                                    ", with the loss of: ", parts, "."));
   report["notes"].push_back(

@@ -5,7 +5,6 @@
 
 #include "node/demo/language/scenario.h"
 #include "slack/base/json/json_reader.h"
-#include "slack/domain/oncall/contacts/provider.h"
 
 namespace simulation::rehearsal {
 
@@ -40,9 +39,8 @@ void Stage::note_direct_message(const ExecutedCall& sent) {
   if (sent.call.method != "chat.postMessage" || !body.contains("\"Acknowledge\"")) return;
   const std::string channel = slack::string_at(slack::parse_json(body).value(), "channel");
   for (const auto& [handle, id] : session_.value().controls().cast()) {
-    if (id != channel || !night_.chain->names.contains(handle)) continue;
-    const auto contacts = contacts_in(*night_.chain, handle);
-    if (contacts.size() == 1 && contacts.front().provider->name == slack::oncall::kDirectMessages)
+    if (id == channel && night_.chain->names.contains(handle) &&
+        has_only_slack(*night_.chain, handle))
       direct_messages_.push_back(
           {backend_.value().now().wall, handle, node::cli::kSlackProvider, body, true, "/"});
   }

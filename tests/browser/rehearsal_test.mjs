@@ -62,10 +62,46 @@ test("a file is tried on top, and is not stored", async () => {
   assert.match(refused.stderr, /services\.db\.polcy/);
 });
 
+// Tries a service db with this policy alone. Ann and Bob have two providers each.
+async function tried(policy, more = {}, ...words) {
+  const contacts = (key) => [{ pushover: key }, { sms: "+15005550001" }];
+  const file = {
+    people: { ann: { contacts: contacts("ann") }, bob: { contacts: contacts("bob") }, eve: {} },
+    policies: { db: policy },
+    services: { db: { policy: "db" } },
+    safeguards: { fallback: "never" },
+    ...more,
+  };
+  return onPeer(written("tried.json", JSON.stringify(file)), "--prune", ...words);
+}
+const stepFor = (person, wait = "1m") => ({ notify: [{ person }], wait });
+
+test("a delay that ends after a handoff is no weakness of the earlier person", async () => {
+  const layers = [{ start: "2026-01-05", period: "1 week", participants: ["bob"] }];
+  const start = daysFromNow(2);
+  const overrides = [{ user: "ann", start, end: start.replace("T00:00", "T00:03") }];
+  const steps = [{ notify: [{ schedule: "db" }], wait: "1m" }, stepFor("ann"), stepFor("bob")];
+  const schedules = { db: { layers, overrides } };
+  const { code, stdout } = await tried({ delay: "3m", steps }, { schedules }, "--json");
+  const firsts = JSON.parse(stdout).cases.map(({ rings }) => rings[0].person);
+  assert.deepEqual([...new Set(firsts)], ["bob", "ann"]);
+  assert.equal(code, 0, stdout);
+});
+
+test("the advice fits the cause, and printing a scenario succeeds", async () => {
+  const policy = { steps: [stepFor("eve"), stepFor("bob")] };
+  assert.match((await tried(policy)).stdout, /Give eve a contact that Muster can send to\./);
+  const { code, stdout } = await tried(policy, {}, "--scenario", "1");
+  assert.match(stdout, /^# Eve is not woken for db[^]*\nphones\n$/);
+  assert.equal(code, 0);
+  const slow = await tried({ steps: [stepFor("ann", "3h"), stepFor("bob")] });
+  assert.match(slow.stdout, /Only ann is woken for db within two hours.* Shorten the waits/);
+});
+
 test("a sound company has no finding", async () => {
   await peer.call("POST", "/apply", soundCompany(5));
   const { code, stdout } = await onPeer();
-  assert.match(stdout, /^Someone is woken for every service.*\n\nTried \d+ cases for 15 services/);
+  assert.match(stdout, /^Someone is woken for every service.*\n\nTried \d+ cases until/);
   assert.match(stdout, /cannot prove that a phone rings/);
   assert.equal(code, 0);
 });
@@ -102,7 +138,7 @@ const WEAKNESSES = {
       file.policies.slow = { ...file.policies["t3-api"], delay: "20m" };
       file.services["t3-api"].routes = [{ match: { env: "secret-*" }, policy: "slow" }];
     },
-    /^The first ring for t3-api comes after 20 min\./,
+    /^The first ring for t3-api \(route to slow\) comes after 20 min\./,
   ],
   "someone without a contact": [
     (file) => (file.people.t0p3.contacts = []),
@@ -173,7 +209,7 @@ test("the page of --html has the grid, and names stay text", async () => {
   const tab = await world.visit("about:blank");
   await tab.page.setContent(readFileSync(join(peer.folder, "grid.html"), "utf8"));
   await tab.role("columnheader", "Without the site lima").waitFor();
-  assert.match(await tab.page.locator("tr", { hasText: "t3-api" }).innerText(), /20 min\s+late/);
+  assert.match(await tab.page.locator("tr", { hasText: "t3-api (route to slow)" }).innerText(), /20 min\s+late/);
   assert.match(await tab.page.locator("ol").innerText(), /Guest <b> is not woken/);
 });
 
@@ -181,7 +217,7 @@ test("pairs of failures find what one does not", async () => {
   const file = written("one-team.json", JSON.stringify(soundCompany(1)));
   const { code, stdout } = await onPeer(file, "--prune", "--failures", "2");
   assert.match(stdout, /cannot ring a muted phone if Pushover and Twilio fail/);
-  assert.match(stdout, /for 3 services/);
+  assert.doesNotMatch(stdout, /t[1-4]-/);
   assert.equal(code, 0, stdout);
 });
 

@@ -258,10 +258,12 @@ export function stats(figures) {
  * @param {string} name
  * @param {string[]} headings
  * @param {{key: string, cells: Child[]}[]} rows
+ * @param {{scrolls?: boolean}} [options] A wide table without links needs a focus to scroll.
  */
-export function table(name, headings, rows) {
+export function table(name, headings, rows, { scrolls = false } = {}) {
   return h(
     "div.table-wrap",
+    scrolls ? { tabindex: 0, role: "group", "aria-label": `${name} table` } : {},
     h(
       "table.table.stacking",
       { "aria-label": name },

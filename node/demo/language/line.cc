@@ -168,8 +168,9 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, const LineScope& s
   if (word.starts_with('/') && word.size() > 1)
     return DemoLine(SlackLine{*to, std::string(word), std::string(line)});
   if (verb == nullptr) return unknown_verb(action, *to);
-  auto read =
-      verb->read({verb->name, verb->takes_text ? line : before_any_comment(line), *to, scope});
+  // Settings in braces have their own quotes and comments.
+  const bool is_text = verb->takes_text || line.starts_with('{');
+  auto read = verb->read({verb->name, is_text ? line : before_any_comment(line), *to, scope});
   if (!read || address_in(*read) != nullptr) return read;
   if (!to->user && is_line<HeartbeatLine>(*read)) return read;
   if (to->peer == 0 && (!to->user || is_line<DirectLine, ProfileLine, PhoneLine>(*read)))

@@ -6,6 +6,7 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/shown_time.h"
 #include "slack/domain/rehearsal/chain_file.h"
 
 namespace slack::rehearsal {
@@ -17,10 +18,16 @@ using oncall::Policy;
 using oncall::PolicyStep;
 using PagedTimes = std::vector<Interval>;
 
+constexpr std::chrono::minutes kLastMomentOfShift{1};
 constexpr std::size_t kChainFileWeight = 10;  // Writing a file takes as long as this many steps.
 
+struct PagingService {
+  std::string name;
+  std::string label;
+};
+
 // The services that page a policy, by the policy and the times at which they do.
-using PolicyUses = std::map<std::pair<std::string, PagedTimes>, std::vector<std::string>>;
+using PolicyUses = std::map<std::pair<std::string, PagedTimes>, std::vector<PagingService>>;
 
 // Returns when some alert of the service can page each policy. An earlier route hides a later one
 // if it takes all alerts, or has the same `match`.
@@ -64,12 +71,21 @@ void add_uses_of(OnCallSetup& setup, const std::string& name, PolicyUses& uses, 
   if (paged.empty()) why = "it pages no policy of its own";
   if (service->urgent && service->urgent->empty()) why = "none of its alerts is urgent";
   if (service->is_trial) why = "it is on trial";
-  if (why != nullptr) {
-    return copy.skipped.push_back(
-        crdt::concat(oncall::display_name(setup.reader(), oncall::kServiceKeys, name),
-                     " is left out, because ", why, "."));
+  const std::string shown = oncall::display_name(setup.reader(), oncall::kServiceKeys, name);
+  if (why != nullptr)
+    return copy.notes.push_back(crdt::concat(shown, " is left out, because ", why, "."));
+  const std::string usual = oncall::present_target(setup.reader(), service->policy);
+  PagedTimes unpaged{copy.range};
+  for (const auto& [policy, times] : paged) {
+    uses[{policy, times}].emplace_back(
+        name, policy == usual ? shown : crdt::concat(shown, " (route to ", policy, ")"));
+    unpaged = oncall::times_without(unpaged, times);
   }
-  for (const auto& [policy, times] : paged) uses[{policy, times}].push_back(name);
+  if (unpaged.empty()) return;
+  copy.notes.push_back(crdt::concat(
+      shown,
+      " is left out while its hours or its routes hold urgent alerts or pass them on, first at ",
+      absolute_time(unpaged.front().first), "."));
 }
 
 bool is_for_people(const PolicyStep& step) {
@@ -80,11 +96,10 @@ bool is_for_people(const PolicyStep& step) {
 class ChainBuilder {
  public:
   ChainBuilder(OnCallSetup& setup, const Interval& range, const std::string& policy,
-               const std::vector<std::string>& services)
+               const std::vector<PagingService>& services)
       : setup_(setup), file_(setup, range, chain_) {
-    chain_.service = services.front();
-    for (const std::string& name : services)
-      chain_.services.push_back(oncall::display_name(setup.reader(), oncall::kServiceKeys, name));
+    chain_.service = services.front().name;
+    for (const PagingService& one : services) chain_.services.push_back(one.label);
     chain_.file["services"][chain_.service] = {{"policy", policy}};
     add_part(policy, setup.policy_before_fallback(policy));
     chain_.delay = parts_.front().delay;
@@ -105,6 +120,9 @@ class ChainBuilder {
         pieces.emplace_back(std::exchange(start, *next), *next);
       pieces.emplace_back(start, end);
     }
+    // A shift that is about to end leaves no time to set up its case.
+    if (pieces.size() > 1 && pieces.front().second < setup_.peer().now + kLastMomentOfShift)
+      pieces.erase(pieces.begin());
     return pieces;
   }
 

@@ -29,7 +29,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(CopiedPeer, name, site, providers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Staffing, times, first, away, turns)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Chain, service, services, file, names, zone, delay, round,
                                    staffings)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Copy, range, peers, chains, skipped)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Copy, range, peers, chains, notes)
 
 std::string to_text(const Copy& copy) { return json_text(copy); }
 

@@ -51,7 +51,7 @@ struct Copy {
   oncall::Interval range{};
   std::vector<CopiedPeer> peers{};
   std::vector<Chain> chains{};
-  std::vector<std::string> skipped{};  // A sentence for each service that wakes nobody by design.
+  std::vector<std::string> notes{};  // Sentences about what is left out or assumed.
 };
 
 [[nodiscard]] std::string to_text(const Copy& copy);

@@ -36,7 +36,7 @@ function resultView({ passed, summary, findings, grid, notes }) {
     card(
       "Longest time to the first ring",
       null,
-      table("Services and failures", ["Service", ...grid.columns], rows),
+      table("Services and failures", ["Service", ...grid.columns], rows, { scrolls: true }),
     ),
     notes.map((note) => h("p.small.muted.prose", note)),
   ];

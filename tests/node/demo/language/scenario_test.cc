@@ -82,6 +82,7 @@ TEST(ScenarioFile, NamesTheLineAndTheCauseOfAMistake) {
 TEST(ScenarioFile, LaterLinesKnowNewPeersAndPeople) {
   EXPECT_EQ(verdict("apply team.yaml\nadd peer\n@mei-ling 4> ack\nkill 4\nfinally\n4> /ir"),
             "accepted");
+  EXPECT_EQ(verdict("apply {people: {mei: {name: 'Mei #1'}}} # why\nphone mei"), "accepted");
   EXPECT_EQ(verdict("kill 1\ntry 1> /ir\nexpect down"), "accepted");
 }
 

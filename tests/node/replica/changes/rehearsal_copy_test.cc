@@ -41,12 +41,18 @@ TEST(RehearsalCopy, EachPersonOfAStepThatTakesTurnsHasATurn) {
   EXPECT_EQ(rehearsal_copy_of(team).chains.at(0).staffings.at(0).turns, 2U);
 }
 
+TEST(RehearsalCopy, SaysThatHeldHoursAreLeftOut) {
+  Shop team(R"({"services": {"shop": {
+      "hours": {"zone": "UTC", "from": "09:00", "to": "17:00", "hold_urgent": true}}}})");
+  EXPECT_THAT(rehearsal_copy_of(team).notes, ElementsAre(HasSubstr("shop is left out while")));
+}
+
 TEST(RehearsalCopy, NamesTheServicesThatWakeNobodyByDesign) {
   Shop team(R"({"services": {"new": {"policy": "managers", "trial": true},
                              "office": {"policy": "managers", "urgent": []}}})");
   const auto copy = rehearsal_copy_of(team);
   EXPECT_EQ(copy.chains.size(), 1U);
-  EXPECT_THAT(copy.skipped, ElementsAre(HasSubstr("on trial"), HasSubstr("urgent")));
+  EXPECT_THAT(copy.notes, ElementsAre(HasSubstr("on trial"), HasSubstr("urgent")));
 }
 
 }  // namespace
