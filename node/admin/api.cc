@@ -193,6 +193,16 @@ slack::QueryNames rotation_parameters() {
   return slack::QueryNames({"wait", "timeout", "assume_upgraded"});
 }
 
+slack::Route rehearsal_copy_route() {
+  return {"POST",
+          "/rehearsal-copy",
+          Access::kOperator,
+          "Read what a rehearsal needs, with an optional file on top; ?prune=true",
+          on_node(serve_rehearsal_copy, BodyFormat::kRaw),
+          slack::QueryNames({"prune"}),
+          kApplyFileBytesMax};
+}
+
 std::span<const slack::Route> admin_routes() {
   static const std::vector<slack::Route> kRoutes = with_settings_routes({
       {"GET", "/", Access::kReader, "List the routes", on_node(serve_routes)},
@@ -255,10 +265,7 @@ std::span<const slack::Route> admin_routes() {
        on_node(serve_peers_remove), slack::QueryNames({"timeout"})},
       {"POST", "/peers/withdraw", Access::kOperator, "Withdraw an invitation: {withdrawal}",
        on_node(serve_peers_withdraw)},
-      {"POST", "/rehearsal-copy", Access::kOperator,
-       "Read what a rehearsal needs, with an optional file on top; ?prune=true",
-       on_node(serve_rehearsal_copy, BodyFormat::kRaw), slack::QueryNames({"prune"}),
-       kApplyFileBytesMax},
+      rehearsal_copy_route(),
       {"GET", "/status", Access::kReader, "Show the state of this peer and its links",
        on_node(serve_status)},
       {"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",

@@ -1,7 +1,7 @@
 // The command line of muster-sim, its validation, and the run that it selects.
 //
-// simulation/cli/options.cc fills in the struct. Conflicting options and unwritable output files are
-// reported before any run starts.
+// simulation/cli/options.cc fills in the struct. Conflicting options and unwritable output files
+// are reported before any run starts.
 #pragma once
 
 #include <cstdint>

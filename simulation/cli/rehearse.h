@@ -1,5 +1,5 @@
-// `muster-sim rehearse`, which `muster rehearse` and the console run. It reads the copy of a cluster
-// from standard input.
+// `muster-sim rehearse`, which `muster rehearse` and the console run. It reads the copy of a
+// cluster from standard input.
 #pragma once
 
 #include "crdt/base/result.h"

@@ -1,4 +1,4 @@
-// Runs a story on one peer or several, and checks the promises of simulation/long_run/check/checks.h.
+// Runs a story on one peer or several, and checks the promises of check/checks.h.
 #pragma once
 
 #include <cstdint>

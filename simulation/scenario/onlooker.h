@@ -68,7 +68,8 @@ class Onlooker {
   [[nodiscard]] std::string channel_key(const std::string& id);
 
  private:
-  // A relative path is below /api/v1. The result is valid until the next call with this path. It is null after an error.
+  // A relative path is below /api/v1. The result is valid until the next call with this path.
+  // It is null after an error.
   const nlohmann::json& get(const std::string& path);
   [[nodiscard]] std::string person(const nlohmann::json& id_or_person) const;
   [[nodiscard]] const std::string& first_text_of(const std::string& id, const std::string& text);

@@ -145,7 +145,7 @@ const WEAKNESSES = {
     /T0P3 is not woken for t0-api.*\. Give T0P3 a contact/,
   ],
   "a provider that is not set up": [
-    (file) => (file.people.t4p2.contacts = [{ telegram: 424242 }]),
+    (file) => (file.people.t4p2.contacts = [{ telegram: 4242424242 }]),
     /T4P2 is not woken for t4-.*\. Set up Telegram\.$/,
   ],
   "a stand-in with one provider": [
@@ -190,7 +190,7 @@ test("nothing was sent, and the copy has no secret, address or label", async () 
   assert.ok(!sent.some((body) => body.includes("RehearsedAlert")));
   const copy = JSON.stringify(await peer.call("POST", "/rehearsal-copy"));
   assert.match(copy, /T0P1/);
-  assert.doesNotMatch(copy, /secret|\+1500|424242|127\.0\.0\.1/);
+  assert.doesNotMatch(copy, /secret|\+1500|4242424242|127\.0\.0\.1/);
 });
 
 test("each finding's scenario runs, and shows what the finding says", async () => {

@@ -1,5 +1,5 @@
-// Performs the lines that change the cluster: its links, processes, disks, clocks, sites and members,
-// and the outages of providers. The prompt and the browser page share one instance.
+// Performs the lines that change the cluster: its links, processes, disks, clocks, sites and
+// members, and the outages of providers. The prompt and the browser page share one instance.
 #pragma once
 
 #include <chrono>

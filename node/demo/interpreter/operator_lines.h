@@ -1,4 +1,4 @@
-// Performs an operator's lines about settings, tokens and the API. Each returns the answer to print.
+// Performs an operator's lines about settings, tokens and the API. Each returns its answer.
 #pragma once
 
 #include <map>

@@ -23,7 +23,8 @@ const nlohmann::json& http_provider_forms() {
     "pushover": {"url": "/pushover.test", "token": "pushover-token"},
     "twilio": {"url": "/twilio.test", "account_sid": "AC1", "auth_token": "twilio-token",
                "from": "+15005550006"},
-    "sms_gateway": {"url": "/gateway.test/send", "body": "{\"to\": \"${to}\", \"text\": \"${text}\"}"},
+    "sms_gateway": {"url": "/gateway.test/send",
+                    "body": "{\"to\": \"${to}\", \"text\": \"${text}\"}"},
     "telegram": {"url": "/telegram.test", "token": "7:bot-token"},
     "webhook": {"url": "/hook.test/page"},
     "pagerduty": {"url": "/pagerduty.test/v2/enqueue"}})");

@@ -17,8 +17,8 @@ class Operator {
   // Muster refuses the setup.
   [[nodiscard]] crdt::Result<void> set_up();
 
-  // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart, and those that concern one peer. Returns what has happened, or
-  // "" if nothing has.
+  // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart, and those that concern one
+  // peer. Returns what has happened, or "" if nothing has.
   std::string act(const Event& event);
 
   // What the preview of the latest edit or rename said.

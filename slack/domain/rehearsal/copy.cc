@@ -1,17 +1,14 @@
 #include "slack/domain/rehearsal/copy.h"
 
-#include <stdexcept>
+#include <exception>
 
 #include "slack/base/json/json_reader.h"
-#include "slack/base/text/calendar.h"
 
 template <>
 struct nlohmann::adl_serializer<crdt::WallTime> {
-  static void to_json(json& value, crdt::WallTime time) { value = slack::timestamp_text(time); }
+  static void to_json(json& value, crdt::WallTime time) { value = time.time_since_epoch().count(); }
   static void from_json(const json& value, crdt::WallTime& time) {
-    const auto parsed = slack::parse_rfc3339(value.get<std::string>());
-    if (!parsed) throw std::invalid_argument("a time is not valid");
-    time = *parsed;
+    time = crdt::WallTime(crdt::WallTime::duration(value.get<std::int64_t>()));
   }
 };
 

@@ -1,7 +1,7 @@
 // What a rehearsal needs to know of a cluster. See docs/design/rehearsals.md.
 //
-// It is built from chosen values, and not by removing others. It therefore has no secret, no text of
-// an alert and no real address. People are named by handles, which are the keys of Chain::names.
+// It is built from chosen values, and not by removing others. It therefore has no secret, no text
+// of an alert and no real address. People are named by handles, which are the keys of Chain::names.
 #pragma once
 
 #include <chrono>

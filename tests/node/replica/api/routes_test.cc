@@ -294,7 +294,7 @@ TEST(ApiAccess, APeerWithAFullDiskServesReadsAndRefusesWrites) {
   EXPECT_EQ(team.read("/incidents", {cookie})["incidents"].size(), 1);
   for (const auto& [route, roles] : kRouteRoles) {
     const auto [method, target] = sample_of(route, path.substr(path.find("default")));
-    if (target.starts_with("//")) continue;
+    if (target.starts_with("//") || target == "/rehearsal") continue;  // That one only reads.
     const int status = team.call(method, target == "/sign-ins/x" ? "/sign-ins/user-U1" : target,
                                  {{"token", "operator.0123"}}, {cookie})
                            .status;
