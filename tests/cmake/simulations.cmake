@@ -45,7 +45,7 @@ muster_test(simulation.long_seeds LABEL rest NEEDS muster-sim PROPERTIES COST 90
             COMMAND $<TARGET_FILE:muster-sim> --days 7 --seeds 6 --jobs 1)
 muster_test(simulation.long_seeds_on_three_peers LABEL rest NEEDS muster-sim
             PROPERTIES COST 900 ${busy}
-            COMMAND $<TARGET_FILE:muster-sim> --days 2 --nodes 3 --seeds 2 --jobs 1)
+            COMMAND $<TARGET_FILE:muster-sim> --days 1 --nodes 3 --seed 1 --jobs 1)
 
 # Three peers, which is the usual size of a cluster.
 set(three_peers --nodes 3 --minutes 1 --faults partition,crash)

@@ -63,7 +63,7 @@ OperatorLines::Report OperatorLines::change_state(int peer, const nlohmann::json
     if (configured_name_of(member) != name || (state != "draining" && state != "active")) continue;
     const auto changed = backend_.set_draining(peer, member, state == "draining");
     if (!changed) return changed.error();
-    return name + " is " + state;
+    return crdt::concat(name, " is ", state);
   }
   return crdt::Error(
       "expected a member and draining or active, as in {name: peer-2, state: draining}");

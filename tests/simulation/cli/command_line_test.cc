@@ -285,7 +285,7 @@ TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
   EXPECT_THAT(seeds.output, HasSubstr("3 seeds of 1 day, 0 failed. 0 of 2 checks failed."));
   for (const auto& [arguments, error] :
        std::vector<std::pair<std::vector<std::string>, std::string>>{
-           {{"--days", "1", "--nodes", "3"}, "--nodes does not apply to the long simulation"},
+           {{"--days", "1", "--minutes", "3"}, "--minutes does not apply to the long simulation"},
            {{"--only", "mute-ends"}, "--only needs --days or --story"},
            {{"--days", "1", "--only", "mute"}, "the checks are urgent-alert-has-a-route,"}}) {
     const Ended refused = ran(arguments);

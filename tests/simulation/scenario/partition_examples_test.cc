@@ -36,6 +36,8 @@ TEST(PartitionExamples, AreJudgedRightlyByTheComparison) {
 
 TEST(SelfAlertExamples, AllPass) { run_examples_in("self-alerts"); }
 
+TEST(OperatorExamples, AllPass) { run_examples_in("operators"); }
+
 TEST(PagingExamples, AllPass) { run_examples_in("paging"); }
 
 }  // namespace
