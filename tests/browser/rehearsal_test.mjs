@@ -67,6 +67,7 @@ async function tried(policy, more = {}, ...words) {
   const contacts = (key) => [{ pushover: key }, { sms: "+15005550001" }];
   const file = {
     people: { ann: { contacts: contacts("ann") }, bob: { contacts: contacts("bob") }, eve: {} },
+    schedules: {},
     policies: { db: policy },
     services: { db: { policy: "db" } },
     safeguards: { fallback: "never" },
@@ -90,7 +91,8 @@ test("a delay that ends after a handoff is no weakness of the earlier person", a
 
 test("the advice fits the cause, and printing a scenario succeeds", async () => {
   const policy = { steps: [stepFor("eve"), stepFor("bob")] };
-  assert.match((await tried(policy)).stdout, /Give eve a contact that Muster can send to\./);
+  const result = await tried(policy);
+  assert.match(result.stdout, /Give eve a contact that Muster can send to\./, result.stderr);
   const { code, stdout } = await tried(policy, {}, "--scenario", "1");
   assert.match(stdout, /^# Eve is not woken for db[^]*\nphones\n$/);
   assert.equal(code, 0);
