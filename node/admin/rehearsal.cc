@@ -58,6 +58,7 @@ void reply_with_copy(AdminContext& context, const AdminRequest& request, nlohman
     HttpReply& reply = later.effects.replies.emplace_back(exchange, text ? 200 : 400);
     reply.body = text ? *std::move(text) : slack::json_text({{"error", text.error().message}});
     reply.is_to_rehearse = is_to_rehearse && reply.status == 200;
+    if (reply.is_to_rehearse) reply.content_type = "text/event-stream";
     return true;
   };
   if (!context.queue_long(kCopies, work)) refuse(context, request, 503, kCopies.refusal);

@@ -291,6 +291,7 @@ VirtualBackend::Done VirtualBackend::set_provider(int, const std::string& name,
     give_providers(peer);
     machine(peer).process().reload();
   }
+  if (provider_forms_[name] != before) pass(20ms);  // The peers tell each other that they have it.
   return {};
 }
 
