@@ -42,7 +42,6 @@ const links = () =>
     ["/on-call/services", "Services"],
     ["/on-call/policies", "Policies"],
     ["/on-call/people", "People"],
-    session.isOperator ? ["/on-call/rehearsal", "Rehearsal"] : [],
   ].filter((link) => link.length > 0);
 
 /**

@@ -55,6 +55,7 @@ function footView(directory) {
   return h(
     "div.row",
     hasAny && [
+      session.isOperator && h("a.button", { href: "#/on-call/rehearsal" }, "Rehearse"),
       session.isOperator && h("a.button", { href: "#/on-call/start" }, "Set up a team"),
       mayAdd(directory) && h("a.button", { href: `#/on-call/schedules/${NEW}` }, "Add a schedule"),
     ],
