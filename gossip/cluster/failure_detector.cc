@@ -34,9 +34,16 @@ void FailureDetector::on_unreachable(Instant now, const PublicKey& key) {
   swim_.unreachable(now, member_of(key));
 }
 
-void FailureDetector::on_swim(Instant now, const Link& link, const Swim& message) {
-  clocks_.add(now, member_of(link.key()), message.clock_ms);
-  swim_.on_message(now, member_of(link.key()), message);
+bool FailureDetector::on_swim(Instant now, const Link& link, const Swim& message) {
+  const MemberId from = member_of(link.key());
+  const RemoteMember* known = members().find(from);
+  const bool is_routine = (message.kind == SwimKind::kProbe || message.kind == SwimKind::kAck) &&
+                          message.updates.empty() && known != nullptr && known->heard_on_link &&
+                          known->state == Liveness::kAlive && known->ready == message.ready &&
+                          known->incarnation == message.incarnation;
+  clocks_.add(now, from, message.clock_ms);
+  swim_.on_message(now, from, message);
+  return !is_routine;
 }
 
 std::optional<Instant> FailureDetector::wake_at() const {

@@ -28,7 +28,8 @@ class FailureDetector {
   void on_established(crdt::Instant now, const Link& link);
   void on_closed(crdt::Instant now, const RemotePeer& peer);
   void on_unreachable(crdt::Instant now, const PublicKey& key);
-  void on_swim(crdt::Instant now, const Link& link, const Swim& message);
+  // Returns false for a probe or an answer that only confirms what was known of a live member.
+  [[nodiscard]] bool on_swim(crdt::Instant now, const Link& link, const Swim& message);
   void tick(crdt::Instant now) { swim_.tick(now); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 

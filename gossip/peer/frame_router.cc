@@ -27,13 +27,14 @@ bool FrameRouter::on_frame(Instant now, Link& link, crdt::BytesView frame) {
 }
 
 LinkResult FrameRouter::on_message(Instant now, Link& link, const Message& message) {
+  has_news_ |= !std::holds_alternative<Swim>(message);
   if (const auto* hello = std::get_if<Hello>(&message)) {
     if (auto error = validate(link, *hello)) return error;
     establish(now, link, *hello);
   } else if (!link.hello) {
     return LinkError{"its first message was not Hello"};
   } else if (const auto* swim = std::get_if<Swim>(&message)) {
-    detector_.on_swim(now, link, *swim);
+    has_news_ |= detector_.on_swim(now, link, *swim);
   } else if (const auto* addresses = std::get_if<Addresses>(&message)) {
     seeds_.on_addresses(link, *addresses);
   } else if (const auto* step = std::get_if<BulletinStep>(&message)) {

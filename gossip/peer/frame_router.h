@@ -1,6 +1,8 @@
 // Decodes frames and routes their messages. Handles Hello, which establishes a link.
 #pragma once
 
+#include <utility>
+
 #include "crdt/base/instant.h"
 #include "gossip/cluster/bulletin_board.h"
 #include "gossip/cluster/dialer.h"
@@ -39,6 +41,8 @@ class FrameRouter {
 
   // Returns false if the frame caused an error. The link has then been closed and destroyed.
   [[nodiscard]] bool on_frame(crdt::Instant now, Link& link, crdt::BytesView frame);
+  // Whether a frame since the last call has held more than routine probes and their answers.
+  [[nodiscard]] bool take_news() { return std::exchange(has_news_, false); }
 
  private:
   LinkResult on_message(crdt::Instant now, Link& link, const Message& message);
@@ -57,6 +61,7 @@ class FrameRouter {
   Replicator& replicator_;
   LinkSupervisor& supervisor_;
   Output& output_;
+  bool has_news_ = false;
 };
 
 }  // namespace gossip

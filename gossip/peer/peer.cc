@@ -85,13 +85,15 @@ void Peer::link_opened(Instant now, LinkId link, const std::string& address,
   parts_->opener.open(now, link, address, from);
 }
 
-void Peer::link_bytes(Instant now, LinkId id, crdt::BytesView bytes) {
+bool Peer::link_bytes(Instant now, LinkId id, crdt::BytesView bytes) {
   Link* link = parts_->opener.route(id, bytes, wall_);
-  if (link == nullptr) return;
+  if (link == nullptr) return true;
   last_event_ = now;
-  for (const crdt::Bytes& frame : parts_->opener.decrypt(now, wall_, *link, bytes)) {
-    if (!parts_->router.on_frame(now, *link, frame)) return;
+  const std::vector<crdt::Bytes> frames = parts_->opener.decrypt(now, wall_, *link, bytes);
+  for (const crdt::Bytes& frame : frames) {
+    if (!parts_->router.on_frame(now, *link, frame)) return true;
   }
+  return parts_->router.take_news() || frames.empty();
 }
 
 void Peer::link_closed(Instant now, LinkId link, const std::string& reason) {

@@ -50,7 +50,8 @@ class Peer : public PeerLimits {
   // "host:port", if known.
   void link_opened(crdt::Instant now, LinkId link, const std::string& address,
                    const std::string& from = {});
-  void link_bytes(crdt::Instant now, LinkId link, crdt::BytesView bytes);
+  // Returns false if the bytes held only routine probes and their answers.
+  bool link_bytes(crdt::Instant now, LinkId link, crdt::BytesView bytes);
   void link_closed(crdt::Instant now, LinkId link, const std::string& reason);
   void dial_failed(crdt::Instant now, const std::string& address, const std::string& reason);
   void wake(crdt::Instant now);

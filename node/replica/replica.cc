@@ -49,6 +49,8 @@ class Replica::Impl {
     core_.repository.use(txn);
     if (core_.peer) core_.peer->set_wall_time(now.wall);
     core_.long_requests.set_current(std::get_if<HttpRequest>(&event));
+    has_news_ |=
+        !std::holds_alternative<LinkBytes>(event) && !std::holds_alternative<BatchEnd>(event);
     std::visit([&](const auto& kind) { on(now, kind); }, event);
     refusals_.collect();
     collect_gossip();
@@ -59,6 +61,7 @@ class Replica::Impl {
     slack_.reconfigure(config);
     core_.reconfigure(config);
     self_check_.settings_changed();
+    has_news_ = true;
   }
 
   [[nodiscard]] const ReplicaCore& core() const { return core_; }
@@ -129,7 +132,7 @@ class Replica::Impl {
   }
 
   void on(const Now& now, const LinkBytes& bytes) {
-    if (core_.peer) core_.peer->link_bytes(now.steady, bytes.link, bytes.bytes);
+    if (core_.peer) has_news_ |= core_.peer->link_bytes(now.steady, bytes.link, bytes.bytes);
   }
 
   void on(const Now& now, const LinkClosed& closed) {
@@ -166,9 +169,9 @@ class Replica::Impl {
     admin_.streams().set_system(facts);
   }
 
-  // Everything that can write runs before gossip ends the batch and sends the pushes.
-  void on(const Now& now, const BatchEnd&) {
-    std::optional<Instant>& wake_at = core_.effects.wake_at;
+  // Runs everything that can write, and returns when it is next due.
+  std::optional<Instant> work(const Now& now, bool may_write) {
+    std::optional<Instant> due;
     core_.adopt_shared_settings();
     if (core_.peer) {
       core_.isolation_watch.update(now.steady, *core_.peer);
@@ -177,30 +180,40 @@ class Replica::Impl {
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
     health_.tick(now);  // The features must act in the batch whose /readyz first returns 200.
-    const bool may_write = core_.why_unavailable().empty();
     core_.long_requests.run_turn(may_write);
     router_.retry_deferred(now);
     admin_.tick(now);
-    for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
+    for (const auto& host : features_) keep_earliest(due, host->calls().flush());
     if (core_.peer) {
       if (core_.is_current()) {
-        keep_earliest(wake_at, secrets_.tick(now.steady));
+        keep_earliest(due, secrets_.tick(now.steady));
         const auto settled = settle_own_state(core_.repository, *core_.peer, core_.config.gossip);
         if (!settled.deltas.empty()) std::ignore = core_.commit(settled);
       }
       if (core_.why_unavailable().empty()) {
-        for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
+        for (const auto& host : features_) keep_earliest(due, host->tick(now));
       }
-      keep_earliest(wake_at, self_check_.tick());
+      keep_earliest(due, self_check_.tick());
+    } else if (now.steady < stranded_at_) {
+      keep_earliest(due, stranded_at_);
+    } else {
+      for (const auto& host : features_) keep_earliest(due, host->tick_stranded());
+    }
+    return due;
+  }
+
+  // The work comes before gossip ends the batch and sends the pushes. Two in three batches of an
+  // idle peer hold only a probe or its answer, and leave the work for its deadline.
+  void on(const Now& now, const BatchEnd&) {
+    const bool may_write = core_.why_unavailable().empty();
+    if (std::exchange(has_news_, false)) work_due_ = work(now, may_write);
+    if (core_.peer) {
       core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
       core_.peer->batch_end(now.steady);
       expiry_clock_.store();
-      if (!may_write && core_.why_unavailable().empty()) keep_earliest(wake_at, now.steady);
-    } else if (now.steady < stranded_at_) {
-      keep_earliest(wake_at, stranded_at_);
-    } else {
-      for (const auto& host : features_) keep_earliest(wake_at, host->tick_stranded());
+      if (!may_write && core_.why_unavailable().empty()) keep_earliest(work_due_, now.steady);
     }
+    std::optional<Instant>& wake_at = core_.effects.wake_at = work_due_;
     held_.release(now.steady);
     admin_.release(now.steady);
     health_.tick(now);
@@ -278,6 +291,8 @@ class Replica::Impl {
   }
 
   Instant began_;
+  bool has_news_ = true;  // Since work() last ran.
+  std::optional<Instant> work_due_;
   ReplicaCore core_;
   SecretKeeper secrets_{core_};
   SlackCalls calls_{core_};
