@@ -245,10 +245,12 @@ void Ledger::report(const std::string& problem, const std::string& severity,
   if (alert.may_have_expired) {
     for (auto& [responder, told] : alert.told) told.is_alone = false;
   }
-  // Muster may have kept it open for those whom it has just tried.
-  if (alert.may_have_expired &&
-      at >= std::max(alert.last_told_at, alert.last_tried_at) + alert.route.close_after)
-    alert.first_told_at.reset();
+  // Muster may have kept it open for those whom it has just tried, or because it was down.
+  const Time open_until =
+      std::max(alert.last_told_at, alert.last_tried_at) + alert.route.close_after;
+  const bool was_down = closes_nothing.first < alert.reported_at + alert.route.close_after &&
+                        at < closes_nothing.second;
+  if (alert.may_have_expired && at >= open_until && !was_down) alert.first_told_at.reset();
   const bool was_closed = is_closed_since_report(alert);
   // Its delay begins again.
   if (alert.may_have_expired || was_closed)

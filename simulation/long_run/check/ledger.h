@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "simulation/long_run/check/checks.h"
@@ -201,6 +202,8 @@ class Ledger {
   Extremes extremes;
   Time changed_at = kLongAgo;      // The configuration or a shift.
   Time impaired_until = kLongAgo;  // While the peer or a provider is down.
+  // From a stop until the peer has run for 15 minutes. It applies no `close_after` then.
+  std::pair<Time, Time> closes_nothing{kLongAgo, kLongAgo};
   Time stood_in_at = kLongAgo;  // Someone had a place until the cover of an absence was accepted.
   Time failed_at = kLongAgo;    // Of any message.
 
