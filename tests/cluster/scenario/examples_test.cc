@@ -58,6 +58,15 @@ INSTANTIATE_TEST_SUITE_P(Each, ScenarioExample, testing::ValuesIn(examples_for_b
                            return std::regex_replace(info.param, std::regex("-"), "_");
                          });
 
+TEST(RealScenario, AnOperatorChangesASettingAndDrainsAPeer) {
+  expect_same_transcript(example_folder() / "operators/drain.txt");
+}
+
+TEST(RealScenario, ASecondProviderWakesSomeoneWhenASiteAndTheFirstAreDown) {
+  EXPECT_THAT(run_in_demo(example_folder() / "operators/site-and-provider.txt", 0),
+              HasSubstr("mei was woken by pushover"));
+}
+
 TEST(RealScenario, RefusesByNameWhatNeedsVirtualTime) {
   EXPECT_THAT(run_in_demo(example_folder() / "night.txt", 1),
               HasSubstr("failed: begin needs virtual time"));
