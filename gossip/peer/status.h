@@ -42,6 +42,8 @@ struct PeerStatus {
   FeatureVersions features;            // The features that it last announced.
   // How far its clock is ahead of this node's, if that is known. The caller fills this in.
   std::optional<std::chrono::milliseconds> clock_ahead{};
+
+  [[nodiscard]] bool is_reachable() const { return state == "linked" || member == "alive"; }
 };
 
 // Whether another peer has confirmed that it has stored the local log up to a row.

@@ -31,7 +31,7 @@ std::vector<std::string> unreachable_peer_notes(const AdminContext& context) {
   std::vector<std::string> notes;
   if (context.peer == nullptr) return notes;
   for (const gossip::PeerStatus& peer : context.peer->status()) {
-    if (peer.state != "linked" && peer.member != "alive")
+    if (!peer.is_reachable())
       notes.push_back("The peer " + peer.name +
                       " is unreachable now, but is rehearsed as running.");
   }

@@ -19,6 +19,7 @@
 
 #include "crdt/base/check.h"
 #include "node/os/clock.h"
+#include "node/process/memory_file.h"
 
 namespace node {
 namespace {
@@ -115,6 +116,22 @@ crdt::Result<ChildProcess> ChildProcess::spawn(
   ::posix_spawn_file_actions_destroy(&actions);
   if (error != 0) return crdt::Error(std::strerror(error));
   return ChildProcess(child);
+}
+
+crdt::Result<std::pair<ChildProcess, int>> ChildProcess::spawn_piped(
+    const std::string& program, std::vector<std::string> words, std::string_view input, int errors,
+    std::optional<std::vector<std::string>> environment) {
+  MemoryFile file;
+  file.append(input);
+  if (file.error() != 0) return crdt::Error(std::strerror(file.error()));
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return crdt::Error(std::strerror(errno));
+  auto child = spawn(program, std::move(words), {file.descriptor(), ends[1], errors},
+                     std::move(environment));
+  ::close(ends[1]);
+  if (child) return std::pair(*std::move(child), ends[0]);
+  ::close(ends[0]);
+  return child.error();
 }
 
 ChildProcess::ChildProcess(ChildProcess&& other) noexcept

@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/result.h"
@@ -45,6 +47,12 @@ class ChildProcess {
   [[nodiscard]] static crdt::Result<ChildProcess> spawn(
       const std::string& program, std::vector<std::string> words, const ChildStreams& streams,
       std::optional<std::vector<std::string>> environment = std::nullopt);
+
+  // Like spawn(), with `input` as the standard input, which keeps it off the command line and the
+  // disk. Also returns the end of a pipe from the standard output, which the caller must close.
+  [[nodiscard]] static crdt::Result<std::pair<ChildProcess, int>> spawn_piped(
+      const std::string& program, std::vector<std::string> words, std::string_view input,
+      int errors, std::optional<std::vector<std::string>> environment = std::nullopt);
 
   ChildProcess(ChildProcess&& other) noexcept;
   ChildProcess& operator=(ChildProcess&& other) noexcept;

@@ -196,7 +196,7 @@ slack::PeerFacts FeatureHost::peer_facts() const {
   for (const gossip::PeerStatus& peer : core_.peer->status()) {
     const gossip::RosterStatus* entry = core_.peer->roster().find(peer.public_key);
     facts.others.push_back({.name = peer.name,
-                            .is_reachable = peer.state == "linked" || peer.member == "alive",
+                            .is_reachable = peer.is_reachable(),
                             .is_active = entry == nullptr || entry->member.state == kActive});
     for (const auto& feature : peer.features) facts.others.back().features.insert(feature.first);
   }

@@ -73,7 +73,7 @@ PeerHealth PeerReports::health_of(const gossip::PeerStatus& peer) const {
   PeerHealth health{peer.name,
                     gossip::to_hex(peer.public_key),
                     peer.software,
-                    peer.state == "linked" || peer.member == "alive",
+                    peer.is_reachable(),
                     core_.peer->round_trip(peer.public_key),
                     announced_duties(peer.features)};
   const auto* bulletin = core_.peer->bulletins().find(gossip::member_of(peer.public_key));

@@ -1,10 +1,5 @@
 #include "node/server/rehearsal_stream.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <array>
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/read_until.hpp>
 #include <cstring>
@@ -34,20 +29,13 @@ struct RehearsalStream::Run {
   crdt::Result<void> spawn(const std::string& copy) {
     const auto program = find_muster_program("muster-sim");
     if (!program) return program.error();
-    MemoryFile input;
-    input.append(copy);
-    if (const int error = std::max(input.error(), errors.error()); error != 0)
-      return crdt::Error(std::strerror(error));
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) return crdt::Error(std::strerror(errno));
-    events.assign(ends[0]);
+    if (errors.error() != 0) return crdt::Error(std::strerror(errors.error()));
     // The peer's environment can have secrets.
-    auto started = ChildProcess::spawn(*program, {*program, "rehearse", "--for-console"},
-                                       {input.descriptor(), ends[1], errors.descriptor()},
-                                       std::vector<std::string>());
-    ::close(ends[1]);
+    auto started = ChildProcess::spawn_piped(*program, {*program, "rehearse", "--for-console"},
+                                             copy, errors.descriptor(), std::vector<std::string>());
     if (!started) return started.error();
-    child = *std::move(started);
+    child = std::move(started->first);
+    events.assign(started->second);
     return {};
   }
 

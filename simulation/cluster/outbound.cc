@@ -67,9 +67,8 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
     const bool is_for_tracker = call.request.url.starts_with(slack::fake::kTrackerUrl);
     trace_step(caller, is_for_tracker ? "calls the tracker" : "posts a webhook", call.request.body);
     if (is_for_tracker) ++tracker_requests_;
-    const Pager& usual = call.request.url.starts_with(kPagerUrl) && pager_ ? pager_ : others_;
-    const Pager& server = is_for_tracker ? tracker_ : usual;
-    if (!server) {
+    const Pager& server = is_for_tracker ? tracker_ : pager_;
+    if (!server || !(is_for_tracker || call.request.url.starts_with(pager_url_))) {
       webhooks_.post(caller.node, std::move(call), on_result);
       continue;
     }

@@ -42,8 +42,12 @@ class Outbound {
 
   [[nodiscard]] ApiNetwork& api() { return api_; }
   [[nodiscard]] const WebhookReceiver& webhooks() const { return webhooks_; }
-  // `pager` gets the requests to kPagerUrl and to the paths below it.
-  void set_pager(Pager pager) { pager_ = std::move(pager); }
+  // `pager` gets the remaining requests and mails whose URL begins with `url`, in place of
+  // webhooks().
+  void set_pager(std::string url, Pager pager) {
+    pager_url_ = std::move(url);
+    pager_ = std::move(pager);
+  }
   // `tracker` gets the requests to slack::fake::kTrackerUrl.
   void set_tracker(Pager tracker) { tracker_ = std::move(tracker); }
   // `proxies` gets the probes of public addresses.
@@ -51,8 +55,6 @@ class Outbound {
   // `slack` answers the calls to Slack at once, in place of api().
   using Slack = std::function<node::ApiAnswer(NodeIndex, const node::ApiCall&)>;
   void set_slack(Slack slack) { slack_ = std::move(slack); }
-  // `others` gets all remaining requests and mails, in place of webhooks().
-  void set_others(Pager others) { others_ = std::move(others); }
   [[nodiscard]] std::uint64_t tracker_requests() const { return tracker_requests_; }
 
   // Traces and performs all of `effects` except its replies and notices, which it leaves intact.
@@ -73,10 +75,10 @@ class Outbound {
   const Placement& placement_;
   ApiNetwork api_;
   WebhookReceiver webhooks_;
+  std::string pager_url_;
   Pager pager_;
   Pager tracker_;
   Pager proxies_;
-  Pager others_;
   Slack slack_;
   std::uint64_t tracker_requests_ = 0;
 };

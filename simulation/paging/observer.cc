@@ -7,6 +7,7 @@
 
 #include "simulation/cluster/proxy.h"
 #include "simulation/plan/paging.h"
+#include "simulation/plan/setup.h"
 #include "slack/base/json/json_reader.h"
 
 namespace simulation {
@@ -23,9 +24,10 @@ constexpr Duration kLinkIsUsedWithin = 3s;  // After its connection has opened.
 }  // namespace
 
 void PagingObserver::start() {
-  cluster_.outbound().set_pager([this](NodeIndex sender, const auto& call, const auto& on_result) {
-    receive(sender, call, on_result);
-  });
+  cluster_.outbound().set_pager(kPagerUrl,
+                                [this](NodeIndex sender, const auto& call, const auto& on_result) {
+                                  receive(sender, call, on_result);
+                                });
   sample();
 }
 

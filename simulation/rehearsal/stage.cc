@@ -5,6 +5,7 @@
 
 #include "node/demo/language/scenario.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/workspace/direct_pages/provider.h"
 
 namespace simulation::rehearsal {
 
@@ -36,7 +37,9 @@ crdt::Result<void> Stage::perform(const std::string& lines) {
 // Everyone in Slack gets one. It counts only for someone who has chosen no other contact.
 void Stage::note_direct_message(const ExecutedCall& sent) {
   const std::string& body = sent.call.body;
-  if (sent.call.method != "chat.postMessage" || !body.contains("\"Acknowledge\"")) return;
+  if (sent.call.method != "chat.postMessage" ||
+      !body.contains(slack::direct_pages::kAcknowledgeAction))
+    return;
   const std::string channel = slack::string_at(slack::parse_json(body).value(), "channel");
   for (const auto& [handle, id] : session_.value().controls().cast()) {
     if (id == channel && night_.chain->names.contains(handle) &&

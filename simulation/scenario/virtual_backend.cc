@@ -78,11 +78,11 @@ void VirtualBackend::connect_servers() {
   };
   Outbound& outbound = cluster_.outbound();
   outbound.set_tracker(near([this](const auto& call) { return tracker_.serve(call, now().wall); }));
-  outbound.set_others(near([this](slack::HttpCall call) -> slack::HttpResult {
-    if (!call.mail && !call.url.starts_with(phones_url() + '/')) return {200};
-    if (!call.mail) call.url.erase(0, phones_url().size());
-    return phones_.serve(std::move(call), now().wall);
-  }));
+  outbound.set_pager("", near([this](slack::HttpCall call) -> slack::HttpResult {
+                       if (!call.mail && !call.url.starts_with(phones_url() + '/')) return {200};
+                       if (!call.mail) call.url.erase(0, phones_url().size());
+                       return phones_.serve(std::move(call), now().wall);
+                     }));
   outbound.set_proxies([this](NodeIndex, const slack::HttpCall& probe, const auto& done) {
     std::optional<NodeIndex> preferred = 0;  // For a shared address.
     if (const auto site = sites_.find(std::string(slack::server_of_url(probe.url)));

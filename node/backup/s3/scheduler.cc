@@ -1,19 +1,14 @@
 #include "node/backup/s3/scheduler.h"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <boost/asio/read.hpp>
-#include <cerrno>
 #include <csignal>
-#include <cstring>
 #include <utility>
 
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
-#include "node/process/memory_file.h"
 
 namespace node {
 namespace {
@@ -72,22 +67,13 @@ void BackupScheduler::run() {
 }
 
 crdt::Result<void> BackupScheduler::spawn() {
-  MemoryFile input;  // Keeps the S3 secret off the command line and the disk.
-  input.append(encode_backup_job(job_));
-  if (input.error() != 0) return crdt::Error(std::strerror(input.error()));
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return crdt::Error(std::strerror(errno));
-  pipe_.assign(ends[0]);
-  auto process = ChildProcess::spawn(
+  auto started = ChildProcess::spawn_piped(
       program_,
       {"muster", "backup", "--data", job_.place.data_dir, "--to", "s3://", kScheduledBackupFlag},
-      {input.descriptor(), ends[1], STDERR_FILENO});
-  ::close(ends[1]);
-  if (!process) {
-    pipe_.close();
-    return process.error();
-  }
-  process_ = std::move(*process);
+      encode_backup_job(job_), STDERR_FILENO);
+  if (!started) return started.error();
+  process_ = std::move(started->first);
+  pipe_.assign(started->second);
   return {};
 }
 

@@ -254,16 +254,24 @@ export function stats(figures) {
 }
 
 /**
+ * Returns the attributes with which the keyboard can scroll a wide table that has no links.
+ * @param {string} name
+ */
+export function scrollable(name) {
+  return { tabindex: 0, role: "group", "aria-label": `${name} table` };
+}
+
+/**
  * At phone width each row becomes a block, in which each cell shows its heading.
  * @param {string} name
  * @param {string[]} headings
  * @param {{key: string, cells: Child[]}[]} rows
- * @param {{scrolls?: boolean}} [options] A wide table without links needs a focus to scroll.
+ * @param {{scrolls?: boolean}} [options] See scrollable().
  */
 export function table(name, headings, rows, { scrolls = false } = {}) {
   return h(
     "div.table-wrap",
-    scrolls ? { tabindex: 0, role: "group", "aria-label": `${name} table` } : {},
+    scrolls ? scrollable(name) : {},
     h(
       "table.table.stacking",
       { "aria-label": name },

@@ -36,7 +36,7 @@ class SeveralPeers final : public Peers {
         controls_(backend_, story.peers),
         usual_size_(static_cast<std::size_t>(story.peers)) {
     Outbound& outbound = backend_.cluster().outbound();
-    outbound.set_others([&](NodeIndex from, const slack::HttpCall& call, const auto& done) {
+    outbound.set_pager("", [&](NodeIndex from, const slack::HttpCall& call, const auto& done) {
       done(providers.answer(node::PostCall{{}, call}, true_time(), is_cut_off(from)).result);
     });
     outbound.set_slack([&](NodeIndex from, const node::ApiCall& call) {

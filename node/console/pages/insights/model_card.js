@@ -5,7 +5,7 @@ import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { badge, empty, loaded, segments, select, stats } from "../../ui/widgets.js";
+import { badge, empty, loaded, scrollable, segments, select, stats } from "../../ui/widgets.js";
 import { ChartView } from "./chart.js";
 import { columnsOf, columnTitle, measureText, plotOf } from "./series.js";
 
@@ -160,7 +160,7 @@ export class ModelCard {
     return [
       h(
         "div.table-wrap.model-table",
-        { tabindex: 0, role: "group", "aria-label": `${title} table` },
+        scrollable(title),
         h(
           "table.table",
           h(

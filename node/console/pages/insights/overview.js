@@ -3,7 +3,7 @@
 import { queryString } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { duration, plural, shortDay } from "../../ui/format.js";
-import { card, person, stats } from "../../ui/widgets.js";
+import { card, person, scrollable, stats } from "../../ui/widgets.js";
 import { serviceTitle } from "../incident/facts.js";
 
 /** @import { Query } from "../../api/client.js" */
@@ -44,7 +44,7 @@ function figureTable(name, headings, rows) {
   const body = cells.map((row) => h("tr", row));
   return h(
     "div.table-wrap.figures",
-    { tabindex: 0, role: "group", "aria-label": `${name} table` },
+    scrollable(name),
     h("table.table", h("thead", h("tr", head)), h("tbody", body)),
   );
 }
