@@ -44,10 +44,12 @@ std::size_t count_durable_peers(const std::vector<gossip::Holder>& others) {
 
 nlohmann::json wait_report(const WriteConcern& concern, const std::string& self,
                            const std::vector<gossip::Holder>& others) {
-  nlohmann::json durable = {self};
-  nlohmann::json missing = nlohmann::json::array();
+  std::vector<std::string> durable = {self};
+  std::vector<std::string> missing;
   for (const gossip::Holder& other : others)
     (other.durable ? durable : missing).push_back(other.name);
+  std::ranges::sort(durable);
+  std::ranges::sort(missing);
   return {{"for", concern.requested},
           {"satisfied", count_durable_peers(others) >= concern.peers},
           {"durable_on", std::move(durable)},
