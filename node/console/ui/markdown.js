@@ -2,6 +2,7 @@
 // links are taken from it, so the page stays safe even if the renderer has a fault.
 
 import { h } from "./dom.js";
+import { scrollable } from "./widgets.js";
 
 /** @import { Child } from "./dom.js" */
 
@@ -22,7 +23,7 @@ function draw(node) {
     return h("a", { href, title: href, target: "_blank", rel: "noopener noreferrer" }, children);
   }
   if (tag === "ol") return h("ol", { start: node.getAttribute("start") }, children);
-  if (tag === "table") return h("div.table-wrap", { tabindex: 0 }, h("table.table", children));
+  if (tag === "table") return h("div.table-wrap", scrollable("A"), h("table.table", children));
   return ELEMENTS.has(tag) ? h(tag, children) : children;
 }
 
