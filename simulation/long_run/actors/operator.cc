@@ -74,7 +74,9 @@ std::string Operator::act(const Event& event) {
   peer_.peers().stop();
   starts_at_ = peer_.now() + event.length;
   ledger_.impaired_until = std::max(ledger_.impaired_until, starts_at_);
-  ledger_.closes_nothing = {peer_.now(), starts_at_ + 15min};
+  auto& [from, until] = ledger_.closes_nothing;
+  if (until < peer_.now()) from = peer_.now();
+  until = starts_at_ + 15min;
   return "The peer stops for " + crdt::duration_text(event.length) + '.';
 }
 
