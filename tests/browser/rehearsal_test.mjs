@@ -268,3 +268,13 @@ test("the console shows the findings and the grid", async () => {
     await checkScreen(tab);
   }
 });
+
+test("a peer that is down is rehearsed as running, with a note", async () => {
+  const last = peers.at(-1);
+  await last.kill();
+  const note = `The peer ${last.name} is unreachable now, but is rehearsed as running.`;
+  await until("the note", async () => (await peer.call("POST", "/rehearsal-copy")).notes.includes(note));
+  const { notes, grid } = JSON.parse((await onPeer("--json")).stdout);
+  assert.ok(notes.includes(note), notes.join("\n"));
+  assert.deepEqual(grid.columns, report.grid.columns);
+});
