@@ -1,4 +1,4 @@
-// The simulator: the CPU time of scenarios, of exploring one, and of a month of alerts
+// The simulator: the CPU time of scenarios, of exploring one, and of weeks of alerts
 import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -40,5 +40,6 @@ table.setColumn("CPU time", {
   "An idle hour on three peers": scenario("idle"),
   "`--explore` of 10 steps on three peers": scenario("ten-steps", "--explore"),
   ...month(),
+  "A week on three peers, seed 1": figure(simulate("--days", "7", "--nodes", "3").seconds, "s"),
 });
 table.print();
