@@ -71,7 +71,12 @@ class LongRun {
           std::move(pending_.extract(pending_.begin()).mapped()));
       peer_.take_error();
       std::string text = act(event);
+      const bool has_reply = event.verb == Verb::kSay && !text.empty();
       outcome_.journal.push_back({event.at, text.empty() ? idle_line(event) : std::move(text)});
+      if (has_reply) {
+        take_messages();
+        commands_.end();
+      }
     }
     if (std::string text = callers_.resolve_if_due(); !text.empty())
       outcome_.journal.push_back({peer_.now(), std::move(text)});
@@ -145,9 +150,7 @@ class LongRun {
     ++outcome_.commands;
     lists_at_ = std::min(lists_at_, peer_.now() + kLookEvery);
     commands_.begin(event);
-    std::string text = answers_.say(event);
-    if (!text.empty()) commands_.end();
-    return text;
+    return answers_.say(event);
   }
 
   std::string change_setup(const Event& event) {

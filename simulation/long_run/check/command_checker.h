@@ -17,7 +17,7 @@ class CommandChecker {
   CommandChecker(const Ledger& ledger, Peer& peer, const Rota& rota, Verdict& verdict)
       : ledger_(ledger), peer_(peer), rota_(rota), verdict_(verdict) {}
 
-  // Before a kSay event, and after it if Muster has replied.
+  // Before a kSay event, and after it and its messages if Muster has replied.
   void begin(const Event& command);
   void end();
   // `problems` are all that the message is about.
@@ -33,6 +33,7 @@ class CommandChecker {
     Sent sent = Sent::kNo;  // To the command's author.
   };
 
+  [[nodiscard]] bool was_author_told(const AlertFacts& alert) const;
   [[nodiscard]] Sent sent_to_author(const AlertFacts& alert) const;
   void check_silenced(const Ringing& alert);
   void complain(Promise promise, const std::string& problem, const std::string& what);

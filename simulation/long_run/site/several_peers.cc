@@ -51,9 +51,11 @@ class SeveralPeers final : public Peers {
     if (repair_ && repair_at_ <= time) {
       pass_to(repair_at_);
       perform(*std::exchange(repair_, std::nullopt));
+      if (cut_off_ != 0) settle();
     }
     pass_to(time);
     now_ = std::max(now_, time);
+    keep_up();
   }
 
   node::HttpReply send(node::HttpRequest request) override {
@@ -75,7 +77,7 @@ class SeveralPeers final : public Peers {
     if (is_running()) return;
     for (const int peer : situation().members())
       perform(cli::PeerLine{cli::PeerAction::kStart, peer});
-    controls_.settle().value();
+    settle();
     whole_at_ = true_time();
     keep_up();
   }
@@ -121,9 +123,7 @@ class SeveralPeers final : public Peers {
   [[nodiscard]] Machine& machine(int peer) {
     return backend_.cluster().machine(static_cast<NodeIndex>(peer - 1));
   }
-  [[nodiscard]] bool is_cut_off(NodeIndex node) const {
-    return std::cmp_equal(node + 1, cut_off_) && true_time() < cut_off_until_;
-  }
+  [[nodiscard]] bool is_cut_off(NodeIndex node) const { return std::cmp_equal(node + 1, cut_off_); }
 
   // A member that the present fault spares.
   [[nodiscard]] int steady_peer() const {
@@ -141,6 +141,12 @@ class SeveralPeers final : public Peers {
   void keep_up() {
     if (true_time() >= now_ + kStepLastsMax)
       now_ = std::chrono::floor<std::chrono::seconds>(true_time());
+  }
+
+  // A peer's messages count as soon as it has caught up, because the others then leave work to it.
+  void settle() {
+    controls_.settle().value();
+    cut_off_ = 0;
   }
 
   void pass_to(Time time) {
@@ -172,7 +178,6 @@ class SeveralPeers final : public Peers {
       perform(cli::PartitionLine{{{peer}}});
       repair_ = cli::HealLine{};
       cut_off_ = peer;
-      cut_off_until_ = repair_at_ + kPeersRecoverWithin;
       return "The network cuts off " + name + length;
     }
     if (event.verb == Verb::kRemovePeer && event.via.empty()) {
@@ -203,7 +208,6 @@ class SeveralPeers final : public Peers {
   Time repair_at_{0};
   Time whole_at_{0};
   int cut_off_ = 0;
-  Time cut_off_until_{0};
 };
 
 }  // namespace
