@@ -32,7 +32,7 @@ class Worker {
   // The newest change to each followed key is reported at least once. Return false to have the row
   // reported again later, to all workers that follow it. No later row is reported until then.
   virtual bool changed(const Change& change) = 0;
-  // Runs at the end of every batch, so it must be cheap when idle. Returns the next deadline.
+  // Runs at the end of most batches, so it must be cheap when idle. Returns the next deadline.
   [[nodiscard]] virtual std::optional<crdt::Instant> tick() = 0;
   // Returns the oldest reported row whose work is unfinished, so that a restart reports it again.
   // Only a worker that finds its work in the store after a restart may always return nothing.

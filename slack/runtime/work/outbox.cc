@@ -94,8 +94,9 @@ crdt::Instant Outbox::tick() {
     const crdt::Instant due = first_due(deliveries_);
     pass_at_ = std::max(pass_at_, std::min(std::max(due, paused_until_), now() + kSolePassEvery));
   }
+  if (deliveries_.size() > 0) return pass_at_;
   // A peer that has just started is not the owner yet, and may have to write the first status.
-  if (deliveries_.size() == 0 && fresh && status_.waiting == 0) pass_at_ = now() + kIdlePassEvery;
+  pass_at_ = fresh && status_.waiting == 0 ? now() + kIdlePassEvery : sweep_at_;
   return pass_at_;
 }
 

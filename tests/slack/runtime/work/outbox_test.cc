@@ -103,6 +103,13 @@ TEST(Outbox, OnlyTheOwnerSendsAndItsReceiptsEmptyTheOtherOutboxes) {
   }
 }
 
+TEST(Outbox, AnEmptyOutboxWaitsForTheFirstStatusWithoutRapidPasses) {
+  Ring ring(kPager);
+  ring.context.position = {1, 3, true};
+  const crdt::Instant next = ring.outboxes[1]->tick();
+  EXPECT_EQ(next - ring.context.clock.steady, 500ms);
+}
+
 TEST(Outbox, PassesToTheFirstPeerThatReachesTheReceiverAndStaysThere) {
   Ring ring;
   ring.replies = {kNoRoute, kNoRoute, AttemptResult{}};
