@@ -66,18 +66,7 @@ class LongRun {
     take_messages();
     ledger_.advance(peer_.now());
     if (operator_.starts_at() <= peer_.now()) peer_.peers().start();
-    if (next_event <= peer_.now()) {
-      const Event& event = outcome_.story.events.emplace_back(
-          std::move(pending_.extract(pending_.begin()).mapped()));
-      peer_.take_error();
-      std::string text = act(event);
-      const bool has_reply = event.verb == Verb::kSay && !text.empty();
-      outcome_.journal.push_back({event.at, text.empty() ? idle_line(event) : std::move(text)});
-      if (has_reply) {
-        take_messages();
-        commands_.end();
-      }
-    }
+    if (next_event <= peer_.now()) play_next_event();
     if (std::string text = callers_.resolve_if_due(); !text.empty())
       outcome_.journal.push_back({peer_.now(), std::move(text)});
     // Twilio does not repeat a report that the peer misses.
@@ -91,6 +80,19 @@ class LongRun {
     take_messages();
     look();
     take_messages();
+  }
+
+  void play_next_event() {
+    const Event& event =
+        outcome_.story.events.emplace_back(std::move(pending_.extract(pending_.begin()).mapped()));
+    const bool is_command = event.verb == Verb::kSay;
+    peer_.take_error();
+    if (is_command) commands_.begin(event);
+    const std::string text = act(event);
+    outcome_.journal.push_back({event.at, text.empty() ? idle_line(event) : text});
+    if (!is_command || text.empty()) return;
+    take_messages();
+    commands_.end();
   }
 
   std::string idle_line(const Event& event) {
@@ -149,7 +151,6 @@ class LongRun {
   std::string say(const Event& event) {
     ++outcome_.commands;
     lists_at_ = std::min(lists_at_, peer_.now() + kLookEvery);
-    commands_.begin(event);
     return answers_.say(event);
   }
 

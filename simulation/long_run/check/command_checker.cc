@@ -6,18 +6,14 @@
 
 namespace simulation::long_run {
 
-bool CommandChecker::was_author_told(const AlertFacts& alert) const {
-  const auto told = alert.told.find(command_.who);
-  return told != alert.told.end() && told->second.version.series == alert.version.series;
-}
-
 // A message that a cap holds back reaches no provider. In a storm's summary, a page belongs to
 // everyone whom its policy names.
 CommandChecker::Sent CommandChecker::sent_to_author(const AlertFacts& alert) const {
   const std::string& author = command_.who;
-  const bool was_told = was_author_told(alert);
-  if (was_told && alert.told.at(author).is_alone && alert.follows_route() &&
-      alert.policies.size() <= 1 &&
+  const auto told = alert.told.find(author);
+  const bool was_told =
+      told != alert.told.end() && told->second.version.series == alert.version.series;
+  if (was_told && told->second.is_alone && alert.follows_route() && alert.policies.size() <= 1 &&
       std::max({alert.touched_at, rota_.changed_at()}) < alert.fired_at)
     return Sent::kSurely;
   const auto names_author = [&](const std::string& policy) {
@@ -78,8 +74,7 @@ void CommandChecker::end() {
 void CommandChecker::check_silenced(const Ringing& alert) {
   if (command_.with == "resolve")
     return complain(Promise::kAnswerForOthersIsChosen, alert.problem, "ends without a question");
-  // On several peers, a step can fall due while the command is on its way.
-  if (alert.sent != Sent::kNo || was_author_told(ledger_.known.alerts.at(alert.problem))) return;
+  if (alert.sent != Sent::kNo) return;
   const bool has_own_page = std::ranges::any_of(
       ringing_, [](const Ringing& one) { return one.is_in_incident && one.sent == Sent::kSurely; });
   if (command_.with == kConfirmedResolution) {
@@ -95,10 +90,16 @@ void CommandChecker::check_silenced(const Ringing& alert) {
 }
 
 void CommandChecker::check(const Message& message, const std::vector<std::string>& problems) {
-  if (command_.with != "escalate" || message.at > command_.at + 2s || problems.size() != 1 ||
-      message.volume != Message::Volume::kRing ||
+  if (message.volume != Message::Volume::kRing ||
       ledger_.staff.owner_of(message.contact()) != command_.who)
     return;
+  // On several peers, a step can fall due while the command is on its way. A command that
+  // silences an alert cannot be the cause of a ring about it.
+  for (Ringing& alert : ringing_) {
+    if (std::ranges::contains(problems, alert.problem))
+      alert.sent = std::max(alert.sent, Sent::kMaybe);
+  }
+  if (command_.with != "escalate" || message.at > command_.at + 2s || problems.size() != 1) return;
   const AlertFacts& alert = ledger_.known.alerts.at(problems.front());
   const bool has_anyone_else =
       std::ranges::any_of(rota_.present_in(ledger_.intent.fallback),

@@ -33,7 +33,6 @@ class CommandChecker {
     Sent sent = Sent::kNo;  // To the command's author.
   };
 
-  [[nodiscard]] bool was_author_told(const AlertFacts& alert) const;
   [[nodiscard]] Sent sent_to_author(const AlertFacts& alert) const;
   void check_silenced(const Ringing& alert);
   void complain(Promise promise, const std::string& problem, const std::string& what);
