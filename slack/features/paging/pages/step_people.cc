@@ -63,9 +63,12 @@ std::set<std::string> untried_in_begun_steps(const Page& page, const Policy& pol
     return PersonId(user).is_person() && is_tried(user) &&
            !(passes_turn && people_failed_at(page, {user}, 0, setup));
   };
+  // A page that has ended early has passed the steps that it had left, which were empty then.
+  const std::size_t begun =
+      std::max(page.steps.size(), page.exhausted && page.policy ? page.policy->steps.size() : 0);
   std::set<std::string> untried;
   for (std::size_t i = page.earlier ? 0 : page.start.first_step;
-       i < std::min(page.steps.size(), policy.steps.size()); ++i) {
+       i < std::min(begun, policy.steps.size()); ++i) {
     const PolicyStep& step = policy.steps[i];
     std::set<std::string> people = setup.candidates_of(step, time);
     if (step.takes_turns && std::ranges::any_of(people, has_turn)) continue;
