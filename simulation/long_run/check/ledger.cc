@@ -383,6 +383,7 @@ void Ledger::end_hold(const std::string& problem, const std::string& command, bo
   doubt_holds(alert, at);
   alert.is_passed_on |= command != "unack" && command != "escalate";
   alert.is_steered |= command != "unack";
+  if (command != "unack") alert.asked_at = at;
 }
 
 void Ledger::rename(const std::string& from, const std::string& to) {

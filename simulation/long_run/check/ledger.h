@@ -112,6 +112,7 @@ struct AlertFacts {
   std::set<std::string> policies{};  // All that it has had in this series.
   bool is_passed_on = false;         // In this series.
   bool is_steered = false;           // It was passed on, or escalated since its last hold.
+  Time asked_at = kLongAgo;          // When a person last did either.
   Time touched_at = kLongAgo;        // By a person's answer, a return or a change of severity.
   std::vector<Hold> holds{};         // The oldest first.
 

@@ -66,6 +66,9 @@ RingChecker::Objected RingChecker::object_by_sender(const std::string& problem, 
                                        : "its sender resolved it " + ago(alert.ended_at, at)}};
   }
   if (alert.group_ended_at && at > *alert.group_ended_at + kTimeToStop) {
+    // Rule 4: whoever escalates it afterwards gets the page that they have asked for.
+    if (alert.asked_at >= *alert.group_ended_at && at < alert.asked_at + time_to_finish())
+      return std::nullopt;
     return {{Promise::kStaleAlertIsSilent,
              "its group was resolved without it " + ago(*alert.group_ended_at, at)}};
   }
