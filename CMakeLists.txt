@@ -148,7 +148,7 @@ include(node/console/files.cmake)
 
 # The replica and the engine that drives it, without sockets or files.
 muster_sources(replica_sources node/core node/state node/findings node/audit node/feed node/admin
-               node/web node/replica node/engine)
+               node/mcp node/web node/replica node/engine)
 muster_library(replica "${replica_sources}" gossip slack console_files absl::btree
                absl::flat_hash_set)
 

@@ -23,7 +23,7 @@ paths:
       summary: List and search incidents
       description: >-
         Open incidents come first. Within each group, the newest comes first.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - name: q
           in: query
@@ -120,7 +120,7 @@ paths:
     get:
       operationId: getIncident
       summary: Read an incident
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - name: at
           in: query
@@ -169,7 +169,7 @@ paths:
     get:
       operationId: listTasks
       summary: List the tasks, including removed ones
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The tasks.
@@ -179,7 +179,7 @@ paths:
     post:
       operationId: addTask
       summary: Add a task
-      x-roles: [responder, operator]
+      x-roles: [scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -201,7 +201,7 @@ paths:
     patch:
       operationId: changeTask
       summary: Change or restore a task
-      x-roles: [responder, operator]
+      x-roles: [scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -253,7 +253,7 @@ paths:
     get:
       operationId: getTimeline
       summary: Read the timeline
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The entries, oldest first.
@@ -263,7 +263,7 @@ paths:
     post:
       operationId: addNote
       summary: Add a note
-      x-roles: [responder, operator]
+      x-roles: [scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -375,7 +375,7 @@ paths:
     get:
       operationId: getPostmortem
       summary: Read or export the postmortem
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: format, in: query, schema: {enum: [md, json, sections], default: md}}
       responses:
@@ -412,7 +412,7 @@ paths:
       operationId: listOpenTasks
       summary: List the open tasks of all incidents
       description: The earliest due date comes first, and then the oldest task.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: assignee, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
         - name: follow_up
@@ -432,7 +432,7 @@ paths:
     get:
       operationId: getInsights
       summary: Show figures about the incidents that the caller may see
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - name: weeks
           in: query
@@ -453,7 +453,7 @@ paths:
       summary: Wait for a change
       description: >-
         Answers as soon as the version differs, or after 25 seconds.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - name: version
           in: query
@@ -473,7 +473,7 @@ paths:
     get:
       operationId: getSettings
       summary: List what the forms offer
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The settings.
@@ -484,7 +484,7 @@ paths:
     get:
       operationId: listPeople
       summary: Find Slack users by name or id
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: q, in: query, schema: {type: string}}
       responses:
@@ -497,7 +497,7 @@ paths:
     get:
       operationId: getDirectory
       summary: List people, teams, schedules, policies and services
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: Their names, their teams, and who is on call.
@@ -508,7 +508,7 @@ paths:
     get:
       operationId: listSchedules
       summary: List the on-call schedules
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: Their names.
@@ -519,7 +519,7 @@ paths:
     get:
       operationId: getSchedule
       summary: Read a schedule's shifts and overrides
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
         - {name: next, in: query, description: Gives the shifts of whoever is next., schema: {type: boolean}}
@@ -535,7 +535,7 @@ paths:
     get:
       operationId: getOnCall
       summary: Show who is on call
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
         - {name: at, in: query, description: An RFC 3339 time. The default is now., schema: {type: string}}
@@ -637,19 +637,44 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /on-call/report:
+    get:
+      operationId: getOnCallReport
+      summary: Report each person's hours on call, pages and time in incidents
+      x-roles: [reader, scribe, responder, operator]
+      parameters:
+        - {name: month, in: query, description: 'Such as 2026-03, in UTC. The default is last month.', schema: {type: string}}
+        - {name: from, in: query, description: The start of another period than a month., schema: {type: string}}
+        - {name: to, in: query, description: At most 100 days later. The default is the next start of a month., schema: {type: string}}
+        - {name: schedule, in: query, description: Only the people and the hours of this schedule., schema: {type: string}}
+        - {name: team, in: query, description: Only the members of this team., schema: {type: string}}
+        - {name: format, in: query, schema: {enum: [json, csv], default: json}}
+      responses:
+        '200':
+          description: One row for each person.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/OnCallReport'}}
+            text/csv: {schema: {type: string}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /on-call/hours:
     get:
       operationId: getOnCallHours
-      summary: Report each person's hours on call
-      x-roles: [reader, responder, operator]
+      summary: The same report, as CSV by default
+      x-roles: [reader, scribe, responder, operator]
       parameters:
-        - {name: from, in: query, description: The default is the start of last month in UTC., schema: {type: string}}
+        - {name: month, in: query, description: 'Such as 2026-03, in UTC. The default is last month.', schema: {type: string}}
+        - {name: from, in: query, description: The start of another period than a month., schema: {type: string}}
         - {name: to, in: query, description: At most 100 days later. The default is the next start of a month., schema: {type: string}}
-        - {name: schedule, in: query, description: The default is all., schema: {type: string}}
+        - {name: schedule, in: query, description: Only the people and the hours of this schedule., schema: {type: string}}
+        - {name: team, in: query, description: Only the members of this team., schema: {type: string}}
+        - {name: format, in: query, schema: {enum: [json, csv], default: csv}}
       responses:
         '200':
-          description: One row for each person, with their hours at night and at weekends.
-          content: {text/csv: {schema: {type: string}}}
+          description: One row for each person.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/OnCallReport'}}
+            text/csv: {schema: {type: string}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /schedules/{name}/preview:
@@ -673,7 +698,7 @@ paths:
       operationId: getPolicyOnCall
       summary: Show whom a stored policy would page now
       description: The name can also be that of a schedule or a service.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
       responses:
@@ -702,7 +727,7 @@ paths:
     get:
       operationId: getService
       summary: Show a service's latest delivery and test
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/Name'
       responses:
@@ -809,7 +834,7 @@ paths:
     get:
       operationId: listPolicies
       summary: List the escalation policies
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The policies.
@@ -820,7 +845,7 @@ paths:
     get:
       operationId: listMaintenance
       summary: List the maintenance windows that have not ended
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The windows, by their start.
@@ -874,7 +899,7 @@ paths:
     get:
       operationId: getStatusPage
       summary: Show the status page's state and its copy
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The view of this peer.
@@ -885,7 +910,7 @@ paths:
     get:
       operationId: listStatusFiles
       summary: Read the public files
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: after, in: query, description: A value of `next`., schema: {type: string}}
       responses:
@@ -898,7 +923,7 @@ paths:
     get:
       operationId: listPublicIncidents
       summary: List the open public incidents, and the latest 20 that have ended
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: source, in: query, description: An internal incident., schema: {type: string}}
       responses:
@@ -930,7 +955,7 @@ paths:
     get:
       operationId: getPublicIncident
       summary: Read a public incident
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
       responses:
@@ -1012,7 +1037,7 @@ paths:
     get:
       operationId: listHeartbeats
       summary: List the declared heartbeats
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The heartbeats, by name.
@@ -1034,7 +1059,7 @@ paths:
     get:
       operationId: listMonitors
       summary: List the monitors that Muster knows
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: Each with its setup.
@@ -1117,7 +1142,7 @@ paths:
     get:
       operationId: getMailbox
       summary: Show when the mailbox for alerts was last read
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: Its state in the cluster.
@@ -1140,7 +1165,7 @@ paths:
     get:
       operationId: listOnCallWarnings
       summary: List what could keep a page from arriving
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The view of this peer.
@@ -1250,7 +1275,7 @@ paths:
     get:
       operationId: listDuties
       summary: List a person's duties and absences
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - $ref: '#/components/parameters/User'
         - {name: from, in: query, description: The default is now., schema: {type: string}}
@@ -1373,7 +1398,7 @@ paths:
       description: >-
         An alert is listed for those who may see its incident, and without one for all members. A page can have fewer alerts than
         `limit`, so follow `next` until it is null.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: state, in: query, schema: {enum: [firing, resolved, closed, all], default: firing}}
         - {name: incident, in: query, schema: {type: string}}
@@ -1398,7 +1423,7 @@ paths:
     get:
       operationId: getAlertHistory
       summary: Read an alert's history, the oldest event first
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
       responses:
@@ -1411,7 +1436,7 @@ paths:
     get:
       operationId: listFirings
       summary: Search the times at which alerts have fired, the latest first
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: q, in: query, schema: {type: string}}
         - {name: service, in: query, schema: {type: string}}
@@ -1432,7 +1457,7 @@ paths:
     get:
       operationId: getAlertInsights
       summary: Figures about noise and pages, with or without incidents
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: service, in: query, schema: {type: string}}
         - {name: team, in: query, schema: {type: string}}
@@ -1538,7 +1563,7 @@ paths:
     get:
       operationId: getAlert
       summary: Read one alert, with its labels, annotations and links
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       parameters:
         - {name: source, in: path, required: true, description: The alert's id., schema: {type: string}}
       responses:
@@ -1698,8 +1723,10 @@ paths:
     post:
       operationId: applySettings
       summary: Apply a file, as `muster apply` does
-      description: A responder must be a manager, and change only what their team owns.
-      x-roles: [responder, operator]
+      description: >-
+        A responder must be a manager, and change only what their team owns. A planner must pass
+        `dry_run`.
+      x-roles: [planner, responder, operator]
       parameters:
         - name: if_version
           in: query
@@ -1731,6 +1758,24 @@ paths:
           description: What has changed, or would change.
           content: {application/json: {schema: {$ref: '#/components/schemas/Applied'}}}
         4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /mcp:
+    post:
+      operationId: sendMcpMessage
+      summary: Serve an agent over the Model Context Protocol
+      description: The bodies are JSON-RPC messages, which that protocol defines.
+      x-roles: [reader, scribe, responder, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, additionalProperties: true}}}
+      responses:
+        '200':
+          description: The result of a request, or its error.
+          content: {application/json: {schema: {type: object, additionalProperties: true}}}
+        '202': {description: The message was a notification.}
+        4XX:
+          description: An error of the API, or of the protocol.
+          content: {application/json: {schema: {type: object, additionalProperties: true}}}
         '503': {$ref: '#/components/responses/Error'}
   /tracker:
     get:
@@ -1965,7 +2010,7 @@ paths:
       operationId: getSession
       summary: Show the caller and the peer's state
       description: It also renews the session.
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The session.
@@ -1975,7 +2020,7 @@ paths:
     delete:
       operationId: signOut
       summary: Sign out
-      x-roles: [reader, responder, operator]
+      x-roles: [reader, scribe, responder, operator]
       responses:
         '200':
           description: The session has ended.
@@ -2236,6 +2281,30 @@ components:
         id: {$ref: '#/components/schemas/PersonId'}
         name: {type: string}
         handle: {type: string, description: Only in the list of people.}
+    OnCallReport:
+      type: object
+      required: [from, to, ended, people]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        ended: {type: boolean, description: 'If false, the hours include shifts that are still to come.'}
+        people:
+          type: array
+          items:
+            type: object
+            required: [person, zone, schedules, hours, night_hours, weekend_hours,
+                       night_or_weekend_hours, pages, night_pages, incident_hours]
+            properties:
+              person: {$ref: '#/components/schemas/Person'}
+              zone: {type: string}
+              schedules: {type: array, items: {type: string}}
+              hours: {type: number}
+              night_hours: {type: number}
+              weekend_hours: {type: number}
+              night_or_weekend_hours: {type: number}
+              pages: {type: integer}
+              night_pages: {type: integer}
+              incident_hours: {type: number}
     Severity:
       type: object
       required: [name, label]
@@ -4012,7 +4081,7 @@ components:
       required: [to]
       properties:
         to: {type: string, description: As in a person's contact.}
-    TokenRole: {enum: [reader, responder, alerts, operator]}
+    TokenRole: {enum: [reader, responder, scribe, planner, alerts, operator]}
     Tokens:
       type: object
       required: [admins]

@@ -49,7 +49,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
                        add_doctor, add_selftest});
   group("Run a cluster", {add_invite, add_peers, add_proxy, add_keys, add_settings, add_admins,
                           add_sign_ins, add_config, add_forget, add_audit});
-  group("Set up alerts and paging", {add_apply, add_providers, add_rehearse, add_migrate});
+  group("Set up alerts and paging",
+        {add_apply, add_check, add_providers, add_rehearse, add_migrate});
   group("Be on call",
         {add_on_call, add_away, add_overrides, add_page, add_alerts, add_maintenance});
   group("Work with incidents", {add_ir, add_status_page, add_models, add_replay, add_events});

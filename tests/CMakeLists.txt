@@ -186,7 +186,8 @@ muster_test(api.openapi LABEL rest NEEDS node_test
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core.
 foreach(name story markup oidc setup editing review status paging outage alerts silences
-             changes home history declare playbooks team groups navigation away terminal start)
+             changes home history declare playbooks team groups navigation away terminal start
+             programs)
   muster_test(browser.${name} LABEL rest NEEDS muster-demo PROPERTIES COST 500 ${busy}
               COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()

@@ -98,10 +98,10 @@ RouteMatch find_route(const AdminContext& context, std::string_view method, std:
 
 std::string roles_with(Access access) {
   std::string roles;
-  for (const AdminRole role : {AdminRole::kReader, AdminRole::kResponder, AdminRole::kAlerts}) {
-    if (permits(access, role)) roles.append(to_string(role)).append(" or ");
+  for (const AdminRole role : slack::kGrantedRoles) {
+    if (permits(access, role)) roles.append(roles.empty() ? "" : " or ").append(to_string(role));
   }
-  return roles + "operator";
+  return roles;
 }
 
 // What the handlers from on_node() are called with.
@@ -141,7 +141,7 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
         "send alerts with POST; a monitor's token has the role alerts, which cannot read them");
   }
   if (caller.is_from_page &&
-      (route->access == Access::kFullSignIn || !permits(route->access, caller.role)))
+      (needs_full_sign_in(route->access) || !permits(route->access, caller.role)))
     return refuse(context.effects, http, 403, slack::kPageSessionRefusal);
   if (!permits(route->access, caller.role)) {
     return refuse(context.effects, http, 403,
@@ -302,12 +302,15 @@ void refuse(AdminContext& context, const AdminRequest& request, int status, std:
   refuse(context.effects, request.http, status, why);
 }
 
-void get_route(AdminContext& context, const slack::Caller& caller, const std::string& target,
-               const slack::Respond& respond) {
+void call_route(AdminContext& context, const slack::Caller& caller, const RouteCall& call,
+                const slack::Respond& respond) {
   HttpRequest http;
   http.exchange = {UINT64_MAX};  // No client has it.
-  http.target = target;
-  serve_caller(context, http, find_route(context, "GET", slack::route_path(http.target)),
+  http.method = call.method;
+  http.target = call.target;
+  http.body = call.body;
+  http.idempotency_key = call.idempotency_key;
+  serve_caller(context, http, find_route(context, http.method, slack::route_path(http.target)),
                {{}, caller}, respond);
   auto& replies = context.effects.replies;
   if (replies.empty() || replies.back().exchange != http.exchange) return;

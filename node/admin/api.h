@@ -115,10 +115,18 @@ void answer(AdminContext& context, const AdminRequest& request, const nlohmann::
             int status = 200);
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why);
 
-// Passes the response that `caller` would get to GET `target` to `respond`, now or later.
-// REQUIRES a feature's route, or one that answers at once.
-void get_route(AdminContext& context, const slack::Caller& caller, const std::string& target,
-               const slack::Respond& respond);
+// A request that this peer makes to itself.
+struct RouteCall {
+  std::string target;
+  std::string_view method = "GET";
+  std::string body{};
+  std::string idempotency_key{};
+};
+
+// Passes the response that `caller` would get to `respond`, now or later. It does not wait for
+// replication. REQUIRES a feature's route, or one that answers at once.
+void call_route(AdminContext& context, const slack::Caller& caller, const RouteCall& call,
+                const slack::Respond& respond);
 
 inline constexpr std::string_view kReadOnlyRefusal =
     "this peer is read-only because its disk is full or failing; try another peer";

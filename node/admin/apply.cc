@@ -187,11 +187,20 @@ bool has_version(std::string_view version, const nlohmann::json& file, const Sto
   return version == settings_version(stored_sections(file, stored));
 }
 
+// Returns true after a refusal.
+bool refuse_unless_entitled(AdminContext& context, const AdminRequest& request) {
+  if (request.caller.role != slack::Role::kPlanner) return refuse_unless_manager(context, request);
+  if (request.query.at("dry_run") == "true") return false;
+  refuse(context, request, 403,
+         "a planner can only preview a change; pass --dry-run, or ?dry_run=true in the API");
+  return true;
+}
+
 // Returns false after a refusal.
 bool authorize_caller(AdminContext& context, const AdminRequest& request,
                       const nlohmann::json& file, const StoredSettings& stored) {
   const slack::Caller& caller = request.caller;
-  if (caller.role == slack::Role::kOperator) return true;
+  if (!is_from_manager(request)) return true;
   const bool may_manage = !caller.guest && request.query.at("prune") != "true";
   const auto allowed =
       authorize_file(file, stored, view_of_peer(context), may_manage ? caller.user : "");
@@ -258,7 +267,7 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_apply(AdminContext& context, const AdminRequest& request) {
-  if (refuse_unless_manager(context, request)) return;
+  if (refuse_unless_entitled(context, request)) return;
   const auto refuse_file = [&](int status, const crdt::Error& error) {
     refuse(context, request, status, error.message + "; nothing was applied");
   };

@@ -214,7 +214,7 @@ void ApplyPlanner::plan_section(Steps& steps, const slack::SharedKey& shared) {
     return steps.then([=, this, &shared] { plan_key(std::string(shared.key), path, *value); });
   steps.repeat([=, this, &shared, item = value->begin()]() mutable {
     if (!error && !value->is_object())
-      error = crdt::Error(path + ": expected an object with a key for each name");
+      error = crdt::Error(crdt::concat(path, ": ", kExpectedNamedEntries));
     for (std::size_t i = 0; i < kEntriesPerStep && !error && item != value->end(); ++i, ++item)
       plan_key(std::string(shared.key) + item.key(), path + '.' + item.key(), *item);
     if (!error && item == value->end()) plan_unlisted(shared, *value);

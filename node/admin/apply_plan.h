@@ -20,7 +20,9 @@ namespace node {
 
 // As compact JSON.
 inline constexpr std::size_t kApplyFileBytesMax = 4 << 20;
-inline constexpr std::size_t kConsoleApplyBytesMax = 120 << 10;
+
+inline constexpr std::string_view kExpectedNamedEntries =
+    "expected an object with a key for each name";
 
 using slack::StoredSetting;
 using slack::StoredSettings;

@@ -90,7 +90,7 @@ std::optional<AccessRefusal> review_effects(const AdminRequest& request,
                                             const slack::changes::ImpactScan& scan,
                                             ApplyPlan& plan) {
   slack::changes::Proposal& proposal = *plan.proposal;
-  if (request.caller.role != slack::Role::kOperator) {
+  if (is_from_manager(request)) {
     if (const auto allowed = authorize_names(proposal, request.caller.user); !allowed)
       return {{403, allowed.error().message}};
     plan.news = news_for_other_teams(proposal, scan, request.caller.user, plan.shared_with);
@@ -125,7 +125,7 @@ nlohmann::json describe_plan(const AdminRequest& request, const ApplyPlan& plan,
   nlohmann::json changes = nlohmann::json::array();
   for (const auto& [change, former_key] : with_former_keys(plan)) {
     // A manager may not read the entries of others.
-    if (request.caller.role != slack::Role::kOperator && !is_asked_for(change, plan)) continue;
+    if (is_from_manager(request) && !is_asked_for(change, plan)) continue;
     const char* action = change.after.is_null()    ? "delete"
                          : change.before.is_null() ? "create"
                                                    : "update";

@@ -15,6 +15,11 @@ namespace node {
   return request.token.name.empty();
 }
 
+// The other callers, operators and planners, are not limited to what their teams own.
+[[nodiscard]] inline bool is_from_manager(const AdminRequest& request) {
+  return request.caller.role == slack::Role::kResponder;
+}
+
 // Adds to the plan's warnings and news, or returns why the change is refused.
 [[nodiscard]] std::optional<AccessRefusal> review_effects(const AdminRequest& request,
                                                           const StoredSettings& stored,

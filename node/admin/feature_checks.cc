@@ -30,8 +30,9 @@ struct FeatureChecks {
       if (budget.left() == 0) return false;
       if (awaited == nullptr) {
         awaited = std::make_shared<std::optional<slack::RouteResponse>>();
-        get_route(context, caller, next_page.empty() ? std::string(checks[0].path) : next_page,
-                  [into = awaited](slack::RouteResponse response) { *into = std::move(response); });
+        call_route(
+            context, caller, {next_page.empty() ? std::string(checks[0].path) : next_page},
+            [into = awaited](slack::RouteResponse response) { *into = std::move(response); });
       }
       if (!awaited->has_value()) return false;
       budget.spend(slack::Budget::kItem + awaited->value().body.size());

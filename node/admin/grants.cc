@@ -18,6 +18,7 @@
 #include "node/admin/caller.h"
 #include "node/admin/config_key.h"
 #include "node/admin/revocation.h"
+#include "node/state/older_peer.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
@@ -206,7 +207,9 @@ std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Documen
         "\"reader\" or \"operator\""};
   }
   if (slack::role_named(text_in(body, "role")) == AdminRole::kNobody) {
-    return GrantRefusal{400, R"("role" must be "reader", "responder", "alerts" or "operator")"};
+    const auto name_of = [](AdminRole role) { return std::string(to_string(role)); };
+    return GrantRefusal{
+        400, "\"role\" must be one of " + slack::comma_list(slack::kGrantedRoles, name_of)};
   }
   if (const json& service = slack::child(body, "service"); !service.is_null()) {
     if (!slack::is_setting_name(service_in(body)))
@@ -328,6 +331,10 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
     return refuse(context, request, refusal->status, refusal->why);
   }
   const std::string role = text_in(body, "role");
+  if (slack::role_named(role) >= AdminRole::kPlanner && has_older_peer(context.peer)) {
+    return refuse(context, request, 409,
+                  "some peers run a release without the role " + role + "; upgrade them first");
+  }
   const TokenHash hash = *parse_token_hash(text_in(body, "hash"));
   if (service.empty()) service = slack::token_service_in(*grants, *continued);
   const slack::AuditEvent event{

@@ -12,6 +12,7 @@
 #include "node/findings/cluster.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
+#include "node/mcp/endpoint.h"
 #include "node/web/console_site.h"
 #include "node/web/sessions.h"
 #include "slack/base/json/exact_json.h"
@@ -101,12 +102,14 @@ std::span<const slack::Route> web_routes() {
       {"GET", "/api/v1/configuration", Access::kFullSignIn,
        "Read settings, as an operator or a manager; ?section=SECTION&name=NAME",
        on_node(serve_section), slack::QueryNames({"section", "name"})},
-      {"POST", "/api/v1/configuration", Access::kFullSignIn,
-       "Apply settings, as an operator or a manager; ?if_version=V",
+      {"POST", "/api/v1/configuration", Access::kPlanner,
+       "Apply settings as an operator or a manager, or preview them; ?dry_run=true&if_version=V",
        on_node(serve_apply, BodyFormat::kRaw),
        slack::QueryNames({"dry_run", "prune", "strict", "user", "file", "message", "if_version",
                           "wait", "timeout"}),
-       kConsoleApplyBytesMax},
+       kApplyFileBytesMax},
+      {"POST", "/api/v1/mcp", Access::kViewer, "Serve an agent over the Model Context Protocol",
+       on_node(mcp::serve, BodyFormat::kRaw), slack::QueryNames(), mcp::kMessageBytesMax},
       {"POST", "/api/v1/rehearsal", Access::kOperator,
        "Rehearse who would be woken, and stream the progress and the result",
        on_node(serve_rehearsal)},

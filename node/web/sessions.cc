@@ -115,8 +115,10 @@ void start_session(AdminContext& context, const AdminRequest& request, slack::Si
 void sign_in_with_token(AdminContext& context, const AdminRequest& request, std::string_view text) {
   const auto token = find_valid_token(context, "Bearer " + std::string(slack::trim(text)));
   if (!token) return refuse(context, request, 401, "this token is unknown or has been revoked");
-  if (!permits(slack::Access::kViewer, token->role)) {
-    return refuse(context, request, 403, "this token can only deliver alerts");
+  if (token->role != AdminRole::kReader && !permits(slack::Access::kResponder, token->role)) {
+    return refuse(context, request, 403,
+                  crdt::concat("a token with the role ", to_string(token->role),
+                               " is for programs, and cannot sign in"));
   }
   const crdt::WallTime now = admin_time(context);
   if (std::ranges::contains(context.config.admin_tokens, *token))

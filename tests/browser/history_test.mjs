@@ -109,7 +109,7 @@ test("the search, Insights and the command line have it too", async () => {
   await bob.role("combobox", "Paged").selectOption("Ann Lee");
   await bob.sees("No alert matches");
   await bob.go("/insights");
-  await bob.sees("Bob Roy", "Pages per person");
+  await bob.sees("Disk", "Noisiest alerts");
   await checkPage(bob);
   const [, id] = (
     await command("alerts", "search", "disk", "--person", "bob", "--since", "1h")

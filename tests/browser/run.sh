@@ -28,10 +28,14 @@ case $script in
     fi
     ;;
 esac
-if [ "$script" = "$here/setup_test.mjs" ] && ! command -v caddy >/dev/null; then
-  echo "skipped: caddy is not installed"
-  exit 77
-fi
+case $script in
+  */setup_test.mjs | */programs_test.mjs)
+    if ! command -v caddy >/dev/null; then
+      echo "skipped: caddy is not installed"
+      exit 77
+    fi
+    ;;
+esac
 case $script in
   */paging_test.mjs | */outage_test.mjs | */setup_test.mjs | */status_test.mjs | */on_call_*.mjs | \
     */changes_test.mjs | */declare_test.mjs | */team_test.mjs | */away_test.mjs | \

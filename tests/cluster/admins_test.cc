@@ -64,8 +64,9 @@ TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
 
 TEST_F(Admins, RevokeCountsTheFiringAlertsThatAnotherTokenCanContinue) {
   const auto send = [&](const std::string& granted, const json& event) {
-    const node::cli::AdminOptions options{"", "",
-                                          node::cli::loopback_address(cluster[1].admin_port()),
+    const node::cli::AdminOptions options{"",
+                                          "",
+                                          {node::cli::loopback_address(cluster[1].admin_port())},
                                           json::parse(granted).value("token", "")};
     auto client = node::cli::AdminClient::open(options);
     return client.value().ask("POST", "/api/v1/alerts/generic", event).value().value("action", "");

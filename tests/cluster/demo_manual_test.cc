@@ -33,7 +33,8 @@ std::vector<Lines> blocks_of(const std::string& page, const std::string& languag
 
 // The parts of a line of output that are the same in every run.
 Lines fixed_parts_of(const std::string& line) {
-  static const std::regex kVarying(R"(^ +(│ )?| ?… ?|\w{3} \d+ \w{3}  | \d\d:\d\d:\d\d)");
+  static const std::regex kVarying(std::string(R"(^ +(│ )?| ?… ?| \d\d:\d\d:\d\d|)") +
+                                   tests::kPhonesDate);
   Lines parts(std::sregex_token_iterator(line.begin(), line.end(), kVarying, -1), {});
   std::erase(parts, "");
   return parts;

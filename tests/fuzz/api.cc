@@ -63,7 +63,8 @@ FUZZ_TARGET(api) {
   const node::HttpReply reply = cluster.ask(0, request);
   if (is_public) check_status_files(cluster);
   CHECK(reply.status >= 200 && reply.status < 500);
-  CHECK(reply.content_type != node::kJson || slack::parse_json(reply.body).has_value());
+  CHECK(reply.content_type != node::kJson || reply.status == 202 ||
+        slack::parse_json(reply.body).has_value());
   CHECK(request.cookie.empty() || reply.status >= 400 ||
         request.target.starts_with("/api/v1/openapi.yaml") ||
         request.target.substr(0, request.target.find('?')) == "/api/v1/sign-in" ||

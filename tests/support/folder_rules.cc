@@ -53,7 +53,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack", "slack/fake/core", "slack/fake/channels", "slack/fake/trackers", "slack/fake",
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed",
-    "node/admin/settings", "node/admin",
+    "node/admin/settings", "node/admin", "node/mcp",
     "node/web", "node/replica", "node/engine", "node/os/stream", "node/os",
     "node/process", "node/disk", "node/net",
     "node/s3", "node/picture/heif", "node/picture", "node/telemetry", "node/socket",

@@ -11,6 +11,9 @@
 
 namespace tests {
 
+// A regular expression for the date before each line of the demo's `phones`, which varies.
+inline constexpr const char* kPhonesDate = R"(\w{3} \d+ \w{3}  )";
+
 // `path` starts at the repository's root. Returns "" if the file does not exist.
 inline std::string repository_file(const std::string& path) {
   std::ifstream file(source_dir() + "/" + path);

@@ -10,7 +10,7 @@
 #include "node/cli/app/commands.h"
 #include "node/cli/app/forked.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/data/commands.h"
+#include "node/cli/data/settings_files.h"
 #include "node/os/clock.h"
 #include "node/process/memory_file.h"
 #include "node/process/programs.h"
@@ -30,22 +30,24 @@ struct RehearseOptions {
 };
 
 crdt::Result<std::string> copy_for_rehearsal(const RehearseOptions& options) {
-  auto file = options.file.empty() ? crdt::Result<nlohmann::json>(nlohmann::json())
-                                   : read_apply_file(options.file);
-  if (!file) return file.error();
+  const auto files = options.file.empty() ? SettingsFiles() : SettingsFiles::read(options.file);
+  if (!files) return files.error();
+  const nlohmann::json file = files->count() == 0 ? nlohmann::json() : files->merged();
   if (!options.backup.empty()) {
     const auto backup = open_to_read(options.backup);
     if (!backup) return backup.error();
-    return rehearsal_copy_of_backup(*backup, *std::move(file), options.prune, read_clock().wall);
+    auto copy = rehearsal_copy_of_backup(*backup, file, options.prune, read_clock().wall);
+    if (!copy) return files->located(copy.error());
+    return copy;
   }
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return client.error();
   auto answer =
-      client->call("POST", options.prune ? "/rehearsal-copy?prune=true" : "/rehearsal-copy", *file);
+      client->call("POST", options.prune ? "/rehearsal-copy?prune=true" : "/rehearsal-copy", file);
   if (!answer) return answer.error();
   if (answer->status == 404)
     return crdt::Error("that peer's release cannot rehearse; upgrade it, or use --backup");
-  if (answer->status != 200) return refusal_in(*answer);
+  if (answer->status != 200) return files->located(refusal_in(*answer));
   return std::move(answer->body);
 }
 
@@ -77,7 +79,8 @@ void add_rehearse(CLI::App& app, Action& action) {
   CLI::App* command =
       app.add_subcommand("rehearse", "Find out who would be woken if a site or a provider failed");
   CLI::Option* file = command->add_option(
-      "file", options->file, "A file for `muster apply`, to try on top of the stored settings");
+      "file", options->file,
+      "A file or a folder for `muster apply`, to try on top of the stored settings");
   command
       ->add_flag("--prune", options->prune,
                  "Try that file as `muster apply --prune` would apply it")

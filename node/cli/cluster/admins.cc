@@ -17,6 +17,7 @@
 #include "node/os/log.h"
 #include "node/os/new_file.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/caller.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace node::cli {
@@ -200,10 +201,12 @@ void add_admins(CLI::App& app, Action& action) {
   auto granting = std::make_shared<AdminsOptions>();
   CLI::App* command = add_one(*admins, "grant", "Create a token", granting, action, grant);
   command->add_option("name", granting->name, "A name that has not been used before")->required();
+  std::vector<std::string> roles;
+  for (const slack::Role role : slack::kGrantedRoles) roles.emplace_back(to_string(role));
   command
       ->add_option("--role", granting->role,
-                   "One of reader (the default), responder, alerts or operator")
-      ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
+                   "One of reader (the default), responder, scribe, planner, alerts or operator")
+      ->check(CLI::IsMember(roles));
   command->add_option("--service", granting->service,
                       "The service that owns the token's alerts. It implies --role alerts");
   command->add_option(

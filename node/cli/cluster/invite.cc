@@ -168,7 +168,7 @@ crdt::Result<AdminClient> open_starting_peer(const AdminOptions& options) {
   const crdt::Instant deadline = read_clock().steady + kStartWithin;
   while (true) {
     auto client = AdminClient::open(options);
-    const bool waits = options.address.empty() && read_clock().steady < deadline;
+    const bool waits = options.addresses.empty() && read_clock().steady < deadline;
     if (!waits || (client && client->call("GET", "/healthz"))) return client;
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }

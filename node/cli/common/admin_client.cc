@@ -1,6 +1,7 @@
 #include "node/cli/common/admin_client.h"
 
 #include <CLI/CLI.hpp>
+#include <iostream>
 
 #include "node/cli/common/default_config.h"
 #include "node/cli/common/invoking_user.h"
@@ -9,6 +10,7 @@
 #include "node/config/config.h"
 #include "node/config/local_access.h"
 #include "node/net/host_port.h"
+#include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "slack/base/json/exact_json.h"
 #include "slack/base/json/json_reader.h"
@@ -16,10 +18,15 @@
 namespace node::cli {
 namespace {
 
-crdt::Result<HostPort> address_of(const AdminOptions& options, const std::string& data_dir) {
-  if (!options.address.empty()) return parse_host_port(options.address);
-  if (!data_dir.empty()) return read_admin_address(data_dir);
-  return crdt::Error("name a peer with --config, --data or --address");
+constexpr std::chrono::seconds kReadyWithin{3};
+
+crdt::Result<std::vector<std::string>> addresses_of(const AdminOptions& options,
+                                                    const std::string& data_dir) {
+  if (!options.addresses.empty()) return options.addresses;
+  if (data_dir.empty()) return crdt::Error("name a peer with --config, --data or --address");
+  const auto own = read_admin_address(data_dir);
+  if (!own) return own.error();
+  return std::vector{to_string(*own)};
 }
 
 // Also takes an address that was copied from the browser.
@@ -57,8 +64,11 @@ crdt::Result<std::string> token_of(const AdminOptions& options, const std::strin
 void add_admin_options(CLI::App& command, AdminOptions& options) {
   CLI::Option* config = command.add_option("--config", options.config, kConfigOptionHelp);
   command.add_option("--data", options.data, kDataOptionHelp)->excludes(config);
-  command.add_option("--address", options.address,
-                     "A peer's admin address, as host:port, or an https:// URL that leads to it");
+  command
+      .add_option("--address", options.addresses,
+                  "A peer's admin address, as host:port, or an https:// URL that leads to it. "
+                  "Repeat it to fail over")
+      ->allow_extra_args(false);
   command.add_option_function<std::string>(
       "--token-file", [&options](const std::string& file) { options.token = named_token(file); },
       "A file with the admin token, or - for standard input (default: operator.token in data_dir)");
@@ -81,19 +91,51 @@ crdt::Result<AdminClient> AdminClient::open(const AdminOptions& options,
                                             std::chrono::milliseconds timeout) {
   const auto data_dir = data_dir_of(options);
   if (!data_dir) return data_dir.error();
-  if (options.address.contains("://")) {
-    const auto url = console_url_in(options.address);
-    if (!url) return url.error();
-    auto token = token_of(options, *data_dir);
-    if (!token) return token.error();
-    return AdminClient(HttpClient(*url, timeout), *url, std::move(*token));
+  const auto addresses = addresses_of(options, *data_dir);
+  if (!addresses) return addresses.error();
+  AdminClient client;
+  for (const std::string& address : *addresses) {
+    auto endpoint = endpoint_at(address, timeout);
+    if (!endpoint) return endpoint.error();
+    client.endpoints_.push_back(*std::move(endpoint));
   }
-  const auto address = address_of(options, *data_dir);
-  if (!address) return address.error();
   auto token = token_of(options, *data_dir);
   if (!token) return token.error();
-  return AdminClient(HttpClient(address->host, address->port, timeout), to_string(*address),
-                     std::move(*token));
+  client.token_ = *std::move(token);
+  while (client.endpoints_.size() > 1) {
+    const auto ready = client.check_ready();
+    if (ready) break;
+    client.fail_over(ready.error());
+  }
+  return client;
+}
+
+crdt::Result<AdminClient::Endpoint> AdminClient::endpoint_at(const std::string& address,
+                                                             std::chrono::milliseconds timeout) {
+  if (address.contains("://")) {
+    const auto url = console_url_in(address);
+    if (!url) return url.error();
+    return Endpoint{*url, HttpClient(*url, timeout)};
+  }
+  const auto parsed = parse_host_port(address);
+  if (!parsed) return parsed.error();
+  return Endpoint{to_string(*parsed), HttpClient(parsed->host, parsed->port, timeout)};
+}
+
+crdt::Result<void> AdminClient::check_ready() const {
+  auto probe = endpoint_at(address(), kReadyWithin);
+  if (!probe) return probe.error();
+  const auto answer = probe->http.call({"GET", "/readyz?for=alerts", {}, {}});
+  if (!answer) return answer.error();
+  if (answer->status != 200) return crdt::Error(address() + " is not ready");
+  return {};
+}
+
+bool AdminClient::fail_over(const crdt::Error& why) {
+  if (endpoints_.size() == 1) return false;
+  endpoints_.pop_front();
+  std::cerr << "muster: " << escape_control(why.message) << "; trying " << address() << "\n";
+  return true;
 }
 
 HttpCall AdminClient::call_of(std::string_view method, std::string_view target,
@@ -114,8 +156,9 @@ crdt::Result<HttpAnswer> AdminClient::call(std::string_view method, std::string_
 }
 
 crdt::Result<HttpAnswer> AdminClient::send(const HttpCall& call) {
-  auto answer = http_.call(call);
+  auto answer = endpoints_.front().http.call(call);
   failure_ = answer && answer->status == 400 ? kUnusable : kFailed;  // 400 is a usage error.
+  was_unavailable_ = !answer || answer->status >= 500;
   if (!answer) {
     return crdt::Error(
         answer.error().message +
@@ -128,7 +171,7 @@ crdt::Result<nlohmann::json> AdminClient::ask(std::string_view method, std::stri
                                               const nlohmann::json& body) {
   const auto answer = call(method, target, body);
   if (!answer) return answer.error();
-  return body_in(*answer, address_);
+  return body_in(*answer, address());
 }
 
 crdt::Result<nlohmann::json> AdminClient::ask_exact(std::string_view method,
@@ -136,7 +179,7 @@ crdt::Result<nlohmann::json> AdminClient::ask_exact(std::string_view method,
                                                     const nlohmann::json& body) {
   const auto answer = call(method, target, body);
   if (!answer) return answer.error();
-  return exact_body_in(*answer, address_);
+  return exact_body_in(*answer, address());
 }
 
 crdt::Result<nlohmann::json> AdminClient::post(std::string_view target, const nlohmann::json& body,
@@ -145,7 +188,7 @@ crdt::Result<nlohmann::json> AdminClient::post(std::string_view target, const nl
   if (!idempotency_key.empty()) call.headers.emplace_back("Idempotency-Key", idempotency_key);
   const auto answer = send(call);
   if (!answer) return answer.error();
-  return body_in(*answer, address_);
+  return body_in(*answer, address());
 }
 
 crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
@@ -155,7 +198,7 @@ crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
   call.body = std::move(bytes);
   const auto answer = send(call);
   if (!answer) return answer.error();
-  return body_in(*answer, address_);
+  return body_in(*answer, address());
 }
 
 crdt::Result<HttpAnswer> AdminClient::stream(std::string_view target,
@@ -163,12 +206,12 @@ crdt::Result<HttpAnswer> AdminClient::stream(std::string_view target,
                                              const HttpClient::OnPart& on_part) {
   HttpCall call = call_of("GET", target, nullptr);
   if (!last_event_id.empty()) call.headers.emplace_back("Last-Event-ID", last_event_id);
-  return http_.stream(call, on_part);
+  return endpoints_.front().http.stream(call, on_part);
 }
 
 crdt::Result<AdminClient> AdminClient::at(const std::string& address,
                                           std::chrono::milliseconds timeout) const {
-  return open({.address = address, .token = token_}, timeout);
+  return open({.addresses = {address}, .token = token_}, timeout);
 }
 
 crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string& who) {

@@ -8,9 +8,11 @@
 #pragma once
 
 #include <chrono>
+#include <list>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/result.h"
 #include "node/cli/common/command.h"
@@ -19,13 +21,13 @@
 namespace node::cli {
 
 struct AdminOptions {
-  std::string data;     // The peer's data_dir.
-  std::string config;   // The peer's configuration file, which names data_dir.
-  std::string address;  // "host:port", or a URL.
-  std::string token;    // Read from --token-file during parsing, before privileges are dropped.
+  std::string data;                    // The peer's data_dir.
+  std::string config;                  // The peer's configuration file, which names data_dir.
+  std::vector<std::string> addresses;  // Each is "host:port", or a URL.
+  std::string token;  // Read from --token-file during parsing, before privileges are dropped.
 
   [[nodiscard]] bool names_peer() const {
-    return !data.empty() || !config.empty() || !address.empty();
+    return !data.empty() || !config.empty() || !addresses.empty();
   }
 };
 
@@ -40,10 +42,14 @@ void require_peer(AdminOptions& options);
 
 class AdminClient {
  public:
+  AdminClient(AdminClient&&) = default;
+  AdminClient& operator=(AdminClient&&) = default;
+
   static constexpr std::chrono::seconds kAnswerWithin{10};  // A person waits at the terminal.
   // For requests that wait for replication. Above the largest --timeout.
   static constexpr std::chrono::seconds kWriteConcernTimeout{90};
 
+  // Of several addresses, it uses the first whose peer is ready, or else the last.
   [[nodiscard]] static crdt::Result<AdminClient> open(
       const AdminOptions& options, std::chrono::milliseconds timeout = kAnswerWithin);
 
@@ -81,20 +87,33 @@ class AdminClient {
   // The exit code to use if the last request failed.
   [[nodiscard]] int failure() const { return failure_; }
 
-  [[nodiscard]] const std::string& address() const { return address_; }
+  // Whether the last request got no response, or one that tells it to try another peer.
+  [[nodiscard]] bool was_unavailable() const { return was_unavailable_; }
+  // Moves on to the next address, and prints why. Returns false if there is none.
+  bool fail_over(const crdt::Error& why);
+
+  [[nodiscard]] const std::string& address() const { return endpoints_.front().address; }
 
  private:
-  AdminClient(HttpClient http, std::string address, std::string token)
-      : http_(std::move(http)), address_(std::move(address)), token_(std::move(token)) {}
+  struct Endpoint {
+    std::string address;
+    HttpClient http;
+  };
+
+  AdminClient() = default;
+
+  [[nodiscard]] static crdt::Result<Endpoint> endpoint_at(const std::string& address,
+                                                          std::chrono::milliseconds timeout);
+  [[nodiscard]] crdt::Result<void> check_ready() const;
 
   [[nodiscard]] HttpCall call_of(std::string_view method, std::string_view target,
                                  const nlohmann::json& body) const;
   [[nodiscard]] crdt::Result<HttpAnswer> send(const HttpCall& call);
 
-  HttpClient http_;
-  std::string address_;
+  std::list<Endpoint> endpoints_;  // The first is in use.
   std::string token_;
   int failure_ = kFailed;
+  bool was_unavailable_ = false;
 };
 
 // Returns the JSON body of a 200 or 201 response. Otherwise fails with the peer's error message.

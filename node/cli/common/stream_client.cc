@@ -1,6 +1,5 @@
 #include "node/cli/common/stream_client.h"
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <optional>
 #include <thread>
@@ -75,8 +74,10 @@ StreamAttempt attempt_stream(AdminClient& client, StreamRequest& request) {
   return attempt;
 }
 
-crdt::Result<std::vector<AdminClient>> open_stream_clients(const StreamOptions& options) {
-  auto first = AdminClient::open(options.admin, kStreamSilenceMax);
+crdt::Result<std::vector<AdminClient>> open_stream_clients(const AdminOptions& options) {
+  AdminOptions only_first = options;
+  if (options.addresses.size() > 1) only_first.addresses.resize(1);
+  auto first = AdminClient::open(only_first, kStreamSilenceMax);
   if (!first) return first.error();
   std::vector<AdminClient> clients;
   clients.push_back(*std::move(first));
@@ -90,25 +91,12 @@ crdt::Result<std::vector<AdminClient>> open_stream_clients(const StreamOptions& 
 
 }  // namespace
 
-void add_stream_options(CLI::App& command, StreamOptions& options) {
-  add_admin_options(command, options.admin);
-  command.remove_option(command.get_option("--address"));
-  const auto take = [&options](const std::vector<std::string>& addresses) {
-    options.addresses = addresses;
-    options.admin.address = addresses.front();
-  };
-  command
-      .add_option_function<std::vector<std::string>>(
-          "--address", take, "The admin address of a peer, as host:port. Repeat it to fail over")
-      ->allow_extra_args(false);
-}
-
 const char* failover_help() {
   return "With several --address options, the command continues on the next peer when one fails.\n"
          "That needs a token from `muster admins grant`: a local token works on one peer only.\n\n";
 }
 
-int read_stream(const StreamOptions& options, StreamRequest request) {
+int read_stream(const AdminOptions& options, StreamRequest request) {
   auto clients = open_stream_clients(options);
   if (!clients) return failed(clients.error(), kUnusable);
   const std::size_t peers = clients->size();

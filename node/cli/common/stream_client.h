@@ -5,19 +5,10 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "node/cli/common/admin_client.h"
 
 namespace node::cli {
-
-struct StreamOptions {
-  AdminOptions admin;  // Its address is the first of `addresses`.
-  std::vector<std::string> addresses;
-};
-
-// Like add_admin_options(), but --address can be repeated. `options` outlives `command`.
-void add_stream_options(CLI::App& command, StreamOptions& options);
 
 // Returns the help text about failover, ending in an empty line.
 [[nodiscard]] const char* failover_help();
@@ -31,6 +22,6 @@ struct StreamRequest {
 };
 
 // Runs until the stream is complete or cannot continue. Returns the exit code.
-[[nodiscard]] int read_stream(const StreamOptions& options, StreamRequest request);
+[[nodiscard]] int read_stream(const AdminOptions& options, StreamRequest request);
 
 }  // namespace node::cli

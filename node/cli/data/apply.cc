@@ -1,9 +1,8 @@
-// `muster apply`: stores the read models, playbooks and settings of a file in the cluster.
+// `muster apply`: stores the settings of a file or a folder in the cluster.
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 #include <memory>
-#include "node/admin/apply_plan.h"
 #include "node/admin/apply_review.h"
 #include "node/cli/cluster/risks.h"
 #include "node/cli/common/admin_client.h"
@@ -11,9 +10,9 @@
 #include "node/cli/common/machine_time.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/commands.h"
+#include "node/cli/data/settings_files.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
-#include "node/os/named_file.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/form.h"
 
@@ -49,7 +48,7 @@ void print_effects(const nlohmann::json& plan) {
     std::cout << "  There are " << more << " more differences.\n";
 }
 
-void print_plan(const nlohmann::json& plan) {
+void print_plan(const nlohmann::json& plan, const SettingsFiles& files) {
   bool builds_model = false;
   for (const nlohmann::json& change : plan["changes"]) {
     const std::string path = shown_path(change["path"]);
@@ -71,7 +70,7 @@ void print_plan(const nlohmann::json& plan) {
     std::cout << "  " << shown_path(path) << " is not in the file and stays; --prune deletes it\n";
   }
   for (const nlohmann::json& warning : plan["warnings"]) {
-    std::cerr << "Warning: " << shown_sentence(warning.get<std::string>()) << "\n";
+    std::cerr << "Warning: " << shown_sentence(files.located(warning.get<std::string>())) << "\n";
   }
   print_effects(plan);
   const std::size_t count = plan["changes"].size();
@@ -88,36 +87,52 @@ void print_plan(const nlohmann::json& plan) {
   }
 }
 
+// Returns the last part of the path, also for "." and "teams/".
+std::string recorded_name(const std::string& path) {
+  const auto whole = (std::filesystem::current_path() / path / "").lexically_normal();
+  return whole.parent_path().filename().string();
+}
+
 int run_apply(ApplyOptions options) {
   options.dry_run |= options.check;
   auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
   // Read the file before the client drops privileges.
-  const auto file = read_apply_file(options.file);
-  if (!file) return failed(file.error(), kUnusable);
+  const auto files = SettingsFiles::read(options.file);
+  if (!files) return failed(files.error(), kUnusable);
   for (const auto& [name, value] : std::initializer_list<std::pair<const char*, std::string>>{
            {"prune", options.prune ? "true" : "false"},
            {"user", invoking_user()},
-           {"file", std::filesystem::path(options.file).filename().string()},
+           {"file", recorded_name(options.file)},
            {"message", options.message}}) {
     *query += '&' + slack::form_encode(name, value);
   }
   if (options.strict) *query += "&strict=true";
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
-  const std::string target = "/apply" + *query + "&dry_run=";
+  // Applying the same files twice changes nothing, so another peer can take over at any point.
+  const auto send = [&](bool is_dry_run) -> crdt::Result<nlohmann::json> {
+    const std::string target =
+        "/api/v1/configuration" + *query + (is_dry_run ? "&dry_run=true" : "");
+    for (;;) {
+      auto plan = client->ask("POST", target, files->merged());
+      if (plan) return plan;
+      if (!client->was_unavailable() || !client->fail_over(plan.error()))
+        return files->located(plan.error());
+    }
+  };
   if (!options.dry_run && !options.yes) {
-    const auto tried = client->ask("POST", target + "true", *file);
+    const auto tried = send(true);
     if (!tried) return failed(tried.error(), client->failure());
     if (const auto agreed = confirm_risks(risks_of(*tried)); !agreed) return failed(agreed.error());
   }
-  const auto plan = client->ask("POST", target + (options.dry_run ? "true" : "false"), *file);
+  const auto plan = send(options.dry_run);
   if (!plan) return failed(plan.error(), client->failure());
   const nlohmann::json& wait = slack::child(*plan, "wait");
   if (options.json) {
     std::cout << plan->dump() << "\n";
   } else {
-    print_plan(*plan);
+    print_plan(*plan, *files);
     if (!options.dry_run) print_wait(wait, options.wait);
   }
   if (options.check && !slack::child(*plan, "changes").empty()) return kFailed;
@@ -126,22 +141,11 @@ int run_apply(ApplyOptions options) {
 
 }  // namespace
 
-crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
-  constexpr std::size_t kFileMebibytesMax = 16;  // With comments, and perhaps in UTF-16.
-  auto parsed = read_edited_file(path, kFileMebibytesMax);
-  if (!parsed) return parsed;
-  if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
-  if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
-  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 20) +
-                     " MiB of JSON; split it into several files");
-}
-
 void add_apply(CLI::App& app, Action& action) {
   const auto options = std::make_shared<ApplyOptions>();
   CLI::App* command = app.add_subcommand(
-      "apply", "Store a file's schedules, alert rules and other settings on every peer");
-  command->add_option("file", options->file, "A JSON or YAML file, or - for standard input")
-      ->required();
+      "apply", "Store schedules, alert rules and other settings from files on every peer");
+  command->add_option("path", options->file, kSettingsPathHelp)->required();
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag("--check", options->check,
@@ -149,8 +153,8 @@ void add_apply(CLI::App& app, Action& action) {
   command->add_flag(
       "--prune", options->prune,
       "Delete the people, teams, schedules, policies, services, rooms, maintenance windows, "
-      "sources, heartbeats, playbooks and models that are missing from a section that the file "
-      "has. Deleting a person erases their contacts");
+      "sources, heartbeats, playbooks and models that are missing from a section that the files "
+      "have. Deleting a person erases their contacts");
   command->add_flag("--strict", options->strict,
                     "Refuse a change that would silence recent urgent alerts, even with --yes");
   command->add_flag("--yes", options->yes, kAcceptRisksHelp);
@@ -165,8 +169,10 @@ void add_apply(CLI::App& app, Action& action) {
       "status_page and personas.\n"
       "For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
-      "\nIf anything in it is invalid, nothing is applied.\n\n" +
-      std::string(wait_help()) + "\nExample:\n  muster apply muster.json --dry-run");
+      "\nThe files of a folder count as one. If anything is invalid, nothing is applied.\n\n" +
+      std::string(wait_help()) +
+      "\nExamples:\n  muster apply muster.yaml --dry-run\n"
+      "  muster apply teams --prune --address https://muster.example.com --token-file ci.token");
   command->callback([options, &action] {
     require_peer(options->admin);
     action = [options] { return run_apply(*options); };

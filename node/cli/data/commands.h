@@ -1,17 +1,17 @@
 // The subcommands that read and change the cluster's data.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-#include <string>
-
 #include "node/cli/common/command.h"
 
 namespace node::cli {
+
+struct AdminOptions;
 
 void add_alerts(CLI::App& app, Action& action);
 void add_apply(CLI::App& app, Action& action);
 void add_audit(CLI::App& app, Action& action);
 void add_backup(CLI::App& app, Action& action);
+void add_check(CLI::App& app, Action& action);
 void add_config(CLI::App& app, Action& action);
 void add_events(CLI::App& app, Action& action);
 void add_export(CLI::App& app, Action& action);
@@ -32,8 +32,7 @@ void add_alert_answers(CLI::App& alerts, Action& action);
 void add_config_dump(CLI::App& config, Action& action);
 void add_config_watch(CLI::App& config, Action& action);
 void add_ir_resolve(CLI::App& ir, Action& action);
-
-// Reads a file for `muster apply`, and checks its size.
-[[nodiscard]] crdt::Result<nlohmann::json> read_apply_file(const std::string& path);
+// `admin` has the options of `on_call`, which count for the subcommand too.
+void add_on_call_report(CLI::App& on_call, AdminOptions& admin, Action& action);
 
 }  // namespace node::cli

@@ -14,7 +14,7 @@ namespace node::cli {
 namespace {
 
 struct WatchOptions {
-  StreamOptions stream;
+  AdminOptions admin;
   std::string prefix;
   bool json = false;
 };
@@ -42,8 +42,8 @@ int watch_config(const WatchOptions& options) {
       print_watch_message(options, event, std::move(data));
     }
   };
-  return read_stream(options.stream, {"/watch?" + slack::form_encode("prefix", options.prefix),
-                                      WatchFilter::kFirstId, true, on_message});
+  return read_stream(options.admin, {"/watch?" + slack::form_encode("prefix", options.prefix),
+                                     WatchFilter::kFirstId, true, on_message});
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ int watch_config(const WatchOptions& options) {
 void add_config_watch(CLI::App& config, Action& action) {
   auto options = std::make_shared<WatchOptions>();
   CLI::App* command = config.add_subcommand("watch", "Print keys and values, then every change");
-  add_stream_options(*command, options->stream);
+  add_admin_options(*command, options->admin);
   command->add_option("prefix", options->prefix, "Only keys with this prefix");
   command->add_flag("--json", options->json, "Print one JSON object per line");
   command->footer(
@@ -60,7 +60,7 @@ void add_config_watch(CLI::App& config, Action& action) {
       "the current values.\n\n" +
       std::string(failover_help()) + "Example:\n  muster config watch oncall/");
   command->callback([options, &action] {
-    require_peer(options->stream.admin);
+    require_peer(options->admin);
     action = [options] { return watch_config(*options); };
   });
 }

@@ -19,7 +19,7 @@ namespace {
 constexpr std::size_t kEventIdsRemembered = 1'800'000;  // Fills a table of 18 MiB; there are two.
 
 struct EventsOptions {
-  StreamOptions stream;
+  AdminOptions admin;
   std::optional<std::string> type;
   std::optional<std::string> incident;
   std::optional<std::string> since;
@@ -59,7 +59,7 @@ int print_events(const EventsOptions& options) {
     if (!options.json) return print_event_line(event);
     std::cout << slack::exact_json_text(event) << '\n';
   };
-  return read_stream(options.stream, {*target, {}, options.follow, on_message});
+  return read_stream(options.admin, {*target, {}, options.follow, on_message});
 }
 
 }  // namespace
@@ -68,7 +68,7 @@ void add_events(CLI::App& app, Action& action) {
   auto options = std::make_shared<EventsOptions>();
   CLI::App* command =
       app.add_subcommand("events", "Print incident events for external read models");
-  add_stream_options(*command, options->stream);
+  add_admin_options(*command, options->admin);
   command->add_flag("-f,--follow", options->follow, "Keep printing new events as they happen");
   command->add_option("--type", options->type, "Only these types, such as task.added,incident.*");
   command->add_option("--incident", options->incident, "Only this incident, such as T012AB/C034CD");
@@ -80,7 +80,7 @@ void add_events(CLI::App& app, Action& action) {
       "--type 'history.*' prints the events of alerts, with the alert's id and a sentence.\n\n" +
       std::string(failover_help()) + "Example:\n  muster events --since 2026-01-31 --follow");
   command->callback([options, &action] {
-    require_peer(options->stream.admin);
+    require_peer(options->admin);
     action = [options] { return print_events(*options); };
   });
 }

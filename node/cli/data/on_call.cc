@@ -183,11 +183,21 @@ void add_on_call(CLI::App& app, Action& action) {
   command->add_option(
       "name", options->name,
       "A schedule, for two weeks of shifts. A service or a policy, for whom it pages");
-  add_peer_action(*command, options, action, print_on_call);
+  add_admin_options(*command, options->admin);
+  add_on_call_report(*command, options->admin, action);
+  command->require_subcommand(0, 1);
+  command->callback([command, options, &action] {
+    if (!command->get_subcommands().empty()) return;
+    require_peer(options->admin);
+    action = [options] {
+      return run_with_peer(*options, print_on_call, AdminClient::kAnswerWithin);
+    };
+  });
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "Times are in this machine's zone.\n\n"
-      "Examples:\n  muster oncall\n  muster oncall primary\n  muster oncall 'Checkout API'");
+      "Examples:\n  muster oncall\n  muster oncall primary\n  muster oncall 'Checkout API'\n"
+      "  muster oncall report");
 }
 
 }  // namespace node::cli

@@ -38,7 +38,7 @@ std::optional<std::string> find_unknown_command(const CLI::App& app,
       known.push_back(command->get_name());
       known.insert(known.end(), command->get_aliases().begin(), command->get_aliases().end());
     }
-    if (known.empty()) break;
+    if (known.empty() || parent->get_require_subcommand_min() == 0) break;
     if (std::find(known.begin(), known.end(), typed) == known.end()) {
       return no_such_command(typed, known, path);
     }

@@ -46,6 +46,7 @@ void HistoryChecker::note(const Message& message, bool has_alert) {
 
 void HistoryChecker::skip_to_now() {
   since_ = std::chrono::floor<std::chrono::seconds>(peer_.now()) + 1s;
+  reports_.clear();
 }
 
 void HistoryChecker::compare(const std::multiset<Sent>& named, std::chrono::seconds until) {
@@ -63,6 +64,37 @@ void HistoryChecker::compare(const std::multiset<Sent>& named, std::chrono::seco
                              std::to_string(received_.count(different.front())), " messages for \"",
                              person, "\", and the histories name ",
                              std::to_string(named.count(different.front())), ".")});
+}
+
+nlohmann::json HistoryChecker::report_for(const std::string& period) {
+  nlohmann::json figures = nlohmann::json::object();
+  const nlohmann::json report = peer_.call("GET", "/api/v1/on-call/report" + period).body();
+  for (const nlohmann::json& row : report.at("people")) {
+    for (const char* column : {"hours", "pages", "incident_hours"})
+      figures[slack::string_at(row.at("person"), "id")][column] = row.at(column);
+  }
+  return figures;
+}
+
+void HistoryChecker::check_report(const std::map<std::string, std::int64_t>& pages,
+                                  std::chrono::seconds until) {
+  constexpr std::size_t kReportsKept = 2;
+  const auto complain = [&](const std::string& text) {
+    verdict_.add({Promise::kInsightsAreTrue, peer_.now(), "", "The on-call report " + text + '.'});
+  };
+  for (const auto& [period, earlier] : reports_) {
+    if (const nlohmann::json now = report_for(period); now != earlier)
+      complain(
+          crdt::concat("for ", period, " has changed from ", earlier.dump(), " to ", now.dump()));
+  }
+  if (pages.empty()) return;
+  const std::string period = "?from=" + instant_text(since_) + "&to=" + instant_text(until);
+  const nlohmann::json report = report_for(period);
+  for (const auto& [person, count] : pages) {
+    if (slack::number_at(slack::child(report, person), "pages").value_or(0) < count)
+      complain(crdt::concat("lacks a page of ", person, " in ", period));
+  }
+  if (reports_.size() < kReportsKept) reports_[period] = report;
 }
 
 void HistoryChecker::check() {
@@ -94,9 +126,13 @@ void HistoryChecker::check() {
   for (const auto& [id, message] : count.messages) named.insert(message);
   if (!count.is_trimmed && dropped <= 0) compare(named, until);
 
+  std::map<std::string, std::int64_t> pages;
+  for (const auto& [page, at] : count.first_rings) {
+    if (since_ <= at && at < until) ++pages[page.first];
+  }
+  if (!count.is_trimmed && dropped <= 0) check_report(pages, until);
   std::map<std::string, std::int64_t> surplus;
-  for (const auto& [page, at] : count.first_rings)
-    surplus[page.first] -= since_ <= at && at < until ? 1 : 0;
+  for (const auto& [person, number] : pages) surplus[person] = -number;
   for (const nlohmann::json& load : insights.at("people"))
     surplus[load.at("person").at("id")] += load.at("pages").get<std::int64_t>();
   surplus["the firings"] = std::min<std::int64_t>(0, dropped);

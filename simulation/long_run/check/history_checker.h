@@ -1,6 +1,8 @@
 // Compares the alerts' histories with what the providers have received, and Insights with a count.
 #pragma once
 
+#include <map>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <tuple>
@@ -27,6 +29,10 @@ class HistoryChecker {
   using Sent = std::tuple<std::chrono::seconds, std::string, std::string>;
 
   void compare(const std::multiset<Sent>& named, std::chrono::seconds until);
+  // Returns the figures of the on-call report, by person. `period` is a query.
+  [[nodiscard]] nlohmann::json report_for(const std::string& period);
+  // `pages` are those of alerts, by person. The report also has those that people have sent.
+  void check_report(const std::map<std::string, std::int64_t>& pages, std::chrono::seconds until);
 
   const Ledger& ledger_;
   Peer& peer_;
@@ -34,6 +40,7 @@ class HistoryChecker {
   std::chrono::seconds since_{0};
   std::multiset<Sent> received_;
   std::set<Sent> unclear_;
+  std::map<std::string, nlohmann::json> reports_;  // The first few with a page, by period.
 };
 
 }  // namespace simulation::long_run

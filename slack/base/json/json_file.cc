@@ -4,11 +4,12 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <spanstream>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "slack/base/json/yaml.h"
+#include "crdt/base/bytes.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/charset.h"
 #include "slack/base/text/typed_text.h"
@@ -47,11 +48,12 @@ std::string_view syntax_error_cause(std::string_view before, std::string_view re
 // Implements nlohmann's SAX interface, to find repeated keys while it builds the tree.
 class JsonFileParser {
  public:
-  JsonFileParser(std::string_view text, RepeatedKeys repeated) : text_(text), repeated_(repeated) {}
+  JsonFileParser(std::string_view text, RepeatedKeys repeated, PathLines* lines = nullptr)
+      : text_(text), input_(text), repeated_(repeated), lines_(lines) {}
 
   // A syntax error takes precedence over a repeated key.
   crdt::Result<nlohmann::json> parse() {
-    nlohmann::json::sax_parse(text_, this);
+    nlohmann::json::sax_parse(input_, this);
     if (error_) return *error_;
     return std::move(root_);
   }
@@ -70,15 +72,12 @@ class JsonFileParser {
 
   bool key(const std::string& name) {
     open_.back().key = name;
+    if (lines_ != nullptr) lines_->emplace(path(), line());
     if (!open_.back().value.contains(name) || error_) return true;
     const bool in_array = std::ranges::any_of(open_, &Container::is_array);
     if (in_array && repeated_ == RepeatedKeys::kKeepLastInArrays) return true;
-    std::string path = "$";
-    for (const Container& outer : open_) {
-      outer.is_array() ? path.append("[").append(std::to_string(outer.value.size())).append("]")
-                       : path.append(".").append(outer.key);
-    }
-    error_ = crdt::Error(escape_control(path) + ": the key appears twice");
+    error_ = crdt::Error(crdt::concat("line ", std::to_string(line()), ": ", escape_control(path()),
+                                      ": the key appears twice"));
     return true;
   }
 
@@ -97,7 +96,31 @@ class JsonFileParser {
     [[nodiscard]] bool is_array() const { return value.is_array(); }
   };
 
+  // Of the value that is being read.
+  [[nodiscard]] std::string path() const {
+    std::string path = "$";
+    for (const Container& outer : open_) {
+      outer.is_array() ? path.append("[").append(std::to_string(outer.value.size())).append("]")
+                       : path.append(".").append(outer.key);
+    }
+    return path;
+  }
+
+  // Of the latest token. After a number, the library has read one more character.
+  std::size_t line() {
+    const auto read =
+        static_cast<std::size_t>(input_.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in));
+    for (; counted_ + 1 < read; ++counted_) line_ += text_[counted_] == '\n' ? 1U : 0U;
+    return line_;
+  }
+
+  void note_item() {
+    if (lines_ != nullptr && !open_.empty() && open_.back().is_array())
+      lines_->emplace(path(), line());
+  }
+
   bool add(nlohmann::json value) {
+    note_item();
     if (open_.empty()) {
       root_ = std::move(value);
     } else if (Container& outer = open_.back(); outer.is_array()) {
@@ -109,6 +132,7 @@ class JsonFileParser {
   }
 
   bool open(nlohmann::json empty) {
+    note_item();
     open_.push_back({std::move(empty)});
     if (open_.size() <= kJsonFileDepthMax) return true;
     error_ =
@@ -123,20 +147,25 @@ class JsonFileParser {
   }
 
   std::string_view text_;
+  std::ispanstream input_;  // Unlike the library's parser, it can tell its position.
   RepeatedKeys repeated_;
+  PathLines* lines_;         // May be null.
+  std::size_t counted_ = 0;  // The position in `text_` that `line_` is for.
+  std::size_t line_ = 1;
   std::vector<Container> open_;  // Unfinished arrays and objects, outermost first.
   nlohmann::json root_;
   std::optional<crdt::Error> error_;
 };
 
 // Returns a discarded value if the file has no document.
-crdt::Result<nlohmann::json> parse_json_or_yaml(std::string_view bytes) {
+crdt::Result<nlohmann::json> parse_json_or_yaml(std::string_view bytes, PathLines* lines) {
   const auto text = decode_text_file(bytes);
   if (!text) return text.error();
   // Comments and backticks before JSON have better messages from the JSON parser.
   const std::string_view start = trim_typed(*text);
-  if (start.find_first_of("{[/`") == 0) return JsonFileParser(*text, RepeatedKeys::kRefuse).parse();
-  return parse_yaml(start.empty() ? start : std::string_view(*text), kJsonFileDepthMax);
+  if (start.find_first_of("{[/`") == 0)
+    return JsonFileParser(*text, RepeatedKeys::kRefuse, lines).parse();
+  return parse_yaml(start.empty() ? start : std::string_view(*text), kJsonFileDepthMax, lines);
 }
 
 }  // namespace
@@ -149,14 +178,14 @@ crdt::Result<std::string> decode_text_file(std::string_view bytes) {
                        "not UTF-8 text; save the file as UTF-8");
 }
 
-crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
-  auto parsed = parse_json_or_yaml(bytes);
+crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes, PathLines* lines) {
+  auto parsed = parse_json_or_yaml(bytes, lines);
   if (parsed && parsed->is_discarded()) return crdt::Error(kEmptyFileError);
   return parsed;
 }
 
 bool is_empty_edited_file(std::string_view bytes) {
-  const auto parsed = parse_json_or_yaml(bytes);
+  const auto parsed = parse_json_or_yaml(bytes, nullptr);
   return parsed && (parsed->is_null() || parsed->is_discarded());
 }
 

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "slack/base/json/yaml.h"
 
 namespace slack {
 
@@ -19,8 +20,10 @@ enum class RepeatedKeys { kRefuse, kKeepLastInArrays };
 [[nodiscard]] crdt::Result<nlohmann::json> parse_json_file(
     std::string_view bytes, RepeatedKeys repeated = RepeatedKeys::kRefuse);
 
-// Like parse_json_file(), but reads YAML unless the text starts like JSON.
-[[nodiscard]] crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes);
+// Like parse_json_file(), but reads YAML unless the text starts like JSON. Fills `lines`, if
+// that is given.
+[[nodiscard]] crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes,
+                                                             PathLines* lines = nullptr);
 // Whether parse_edited_file() finds no value, as in a file with only comments.
 [[nodiscard]] bool is_empty_edited_file(std::string_view bytes);
 

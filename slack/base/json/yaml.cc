@@ -35,8 +35,8 @@ nlohmann::json plain_yaml_value(const std::string& text) {
 
 class YamlReader {
  public:
-  YamlReader(std::string_view text, std::size_t depth_max)
-      : text_(to_code_points(text)), depth_max_(depth_max) {
+  YamlReader(std::string_view text, std::size_t depth_max, PathLines* lines)
+      : text_(to_code_points(text)), depth_max_(depth_max), lines_(lines) {
     CHECK(yaml_parser_initialize(&parser_) == 1);
     yaml_parser_set_encoding(&parser_, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&parser_, crdt::unsigned_data(text), text.size());
@@ -88,6 +88,10 @@ class YamlReader {
     if (error_) return;
     error_ = crdt::Error(escape_control("line " + std::to_string(mark.line + 1) + ", column " +
                                         std::to_string(mark.column + 1) + ": " + what));
+  }
+
+  void note_line(const std::string& path) {
+    if (lines_ != nullptr) lines_->emplace(path, event_.start_mark.line + 1);
   }
 
   // Reads the node that starts with the current event.
@@ -143,7 +147,9 @@ class YamlReader {
   nlohmann::json read_list(const std::string& path, std::size_t depth) {
     nlohmann::json list = nlohmann::json::array();
     while (next() && event_.type != YAML_SEQUENCE_END_EVENT) {
-      list.push_back(read_node(path + '[' + std::to_string(list.size()) + ']', depth));
+      const std::string item = path + '[' + std::to_string(list.size()) + ']';
+      note_line(item);
+      list.push_back(read_node(item, depth));
     }
     return list;
   }
@@ -157,6 +163,7 @@ class YamlReader {
       const bool merges = key == "<<" && event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
       const std::string member = std::string(path).append(".").append(key, 0, kPathKeyBytesMax);
       if (!keys.insert(key).second) fail(to_valid_utf8(member) + ": the key appears twice");
+      note_line(member);
       if (!next()) break;
       nlohmann::json value = read_node(member, depth);
       if (merges) {
@@ -199,6 +206,7 @@ class YamlReader {
 
   std::u32string text_;  // libyaml counts positions in characters.
   std::size_t depth_max_;
+  PathLines* lines_;  // May be null.
   yaml_parser_t parser_{};
   yaml_event_t event_{};
   std::map<std::string, nlohmann::json> anchors_;
@@ -208,9 +216,10 @@ class YamlReader {
 
 }  // namespace
 
-crdt::Result<nlohmann::json> parse_yaml(std::string_view text, std::size_t depth_max) {
+crdt::Result<nlohmann::json> parse_yaml(std::string_view text, std::size_t depth_max,
+                                        PathLines* lines) {
   if (text.empty()) return nlohmann::json(nlohmann::json::value_t::discarded);
-  return YamlReader(text, depth_max).read();
+  return YamlReader(text, depth_max, lines).read();
 }
 
 }  // namespace slack

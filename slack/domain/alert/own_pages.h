@@ -10,6 +10,7 @@
 #include "slack/domain/incident/render/reply.h"
 #include "slack/domain/incident/vocabulary/home.h"
 #include "slack/runtime/feature/caller.h"
+#include "slack/runtime/work/steps.h"
 
 namespace slack::alerts {
 
@@ -39,6 +40,8 @@ struct PageDirectory {
   std::function<std::string(const std::set<std::string>&)> last_alert_of = [](const auto&) {
     return "";
   };
+  // Adds the steps that bring the record of slack/domain/oncall/workload.h up to date.
+  std::function<void(work::Steps&)> record_workload = [](work::Steps&) {};
   // Sends a test page to each of the user's contacts.
   std::function<void(const std::string& user, const OnTested&)> send_test =
       [](const std::string&, const OnTested& done) { done({}); };

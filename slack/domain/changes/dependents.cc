@@ -84,8 +84,10 @@ crdt::Result<void> admit_references(Proposal& proposal) {
     if (!is_required(one, proposal) || one.resolve(proposal.after.reader())) continue;
     const bool is_edited = proposal.is_in_file(one.from) && (proposal.created.contains(one.from) ||
                                                              proposal.updated.contains(one.from));
-    if (is_edited || one.resolve(proposal.before.reader()))
-      return missing_entry_error(one, proposal);
+    if (!is_edited && !one.resolve(proposal.before.reader())) continue;
+    const crdt::Error error = missing_entry_error(one, proposal);
+    const PeerView& peer = proposal.after.peer();
+    if (peer.has_cluster() || !peer.may_be_stored(one.kind->to, error)) return error;
   }
   return admit_reused_handles(proposal);
 }

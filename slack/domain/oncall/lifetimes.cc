@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/overrides.h"
 #include "slack/domain/oncall/past.h"
 #include "slack/domain/oncall/swaps.h"
+#include "slack/domain/oncall/workload.h"
 #include "slack/domain/people/notice_choices.h"
 #include "slack/domain/people/removed_contacts.h"
 #include "slack/runtime/feature/documents.h"
@@ -121,6 +122,9 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     };
   }
   if (reused.empty()) return writes;
+  for (const std::string& key : before.peer().document_keys(documents::kWorkload.prefix)) {
+    if (std::ranges::contains(reused, person_in_workload_key(key))) writes[key] = erase_workload;
+  }
   for (const std::string& key : before.peer().document_keys(documents::kSchedule.prefix)) {
     writes[key] = [reused](crdt::Edit& edit) {
       for (const std::string& id : reused) {

@@ -66,6 +66,7 @@ class OnCallReview {
                            [this](const auto& name) { review_schedule(name); });
     reader.visit_concerned(steps, kPolicyKeys, [this](const auto& name) { review_policy(name); });
     reader.visit_concerned(steps, kServiceKeys, [this](const auto& name) { review_service(name); });
+    if (!peer_.has_cluster()) return;  // It has the providers, and people's own contacts.
     steps.for_each(paged, [this](const std::string& user) { review_person(user); });
     reader.visit_concerned(steps, kPeopleKeys, [this](const std::string& name) {
       paged_.insert(setup_.people().id_of(name));

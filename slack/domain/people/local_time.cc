@@ -56,7 +56,7 @@ crdt::WallTime LocalClocks::local(const std::string& user, crdt::WallTime time) 
 
 bool LocalClocks::is_night(const std::string& user, crdt::WallTime time) {
   const std::int64_t hour = hour_of_day(local(user, time));
-  return hour >= 22 || hour < 7;
+  return hour >= kNightFrom.count() || hour < kNightUntil.count();
 }
 
 bool LocalClocks::is_working_time(const std::string& user, crdt::WallTime time) {

@@ -12,6 +12,10 @@
 
 namespace slack::users {
 
+// A night, by a person's own clock, for every figure that counts pages or hours.
+inline constexpr std::chrono::hours kNightFrom{22};
+inline constexpr std::chrono::hours kNightUntil{6};
+
 // Returns Monday 00:00 of the week that has `time`.
 [[nodiscard]] crdt::WallTime start_of_week(crdt::WallTime time);
 
@@ -38,7 +42,6 @@ class LocalClocks {
 
   // Returns what the user's clock shows at `time`, as if that were UTC.
   [[nodiscard]] crdt::WallTime local(const std::string& user, crdt::WallTime time);
-  // From 22:00 to 07:00.
   [[nodiscard]] bool is_night(const std::string& user, crdt::WallTime time);
   // Monday to Friday, from 09:00 to 17:00.
   [[nodiscard]] bool is_working_time(const std::string& user, crdt::WallTime time);

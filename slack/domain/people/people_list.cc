@@ -21,6 +21,9 @@
 namespace slack::users {
 namespace {
 
+// Stands for a person whom only a cluster could know.
+constexpr const char* kUnknownAccount = "U00000000";
+
 bool has_shape_of_slack_id(std::string_view text) {
   const PersonId id(text);
   return (id.is_slack_user() || id.is_slack_group()) && std::ranges::none_of(text, is_lower);
@@ -95,7 +98,13 @@ class PersonResolver {
                                people_.profile(PersonId::of_handle(to_lower(typed))).is_listed;
     if (is_word || (has_shape_of_slack_id(typed) && !is_handle_too)) return {};
     const auto id = people_.find(typed);
-    if (!id) return crdt::Error(escape_control(path) + ": " + id.error().message);
+    if (!id) {
+      const crdt::Error error(escape_control(path) + ": " + id.error().message);
+      const PeerView& peer = people_.reader().peer();
+      if (peer.has_cluster() || !peer.may_be_stored("", error)) return error;
+      value = is_handle(typed) && writes_handles_ ? typed : kUnknownAccount;
+      return {};
+    }
     value = writes_handles_ ? people_.entry_of(*id) : *id;
     return {};
   }

@@ -70,14 +70,16 @@ class ApiFeature final : public Feature, private work::Ticker {
                patch_postmortem),
         {"GET", "/api/v1/incidents/{}/{}/tasks", Access::kViewer, "List the tasks",
          with_call(get_tasks)},
-        change("POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task),
-        change("PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task),
+        change("POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task, Access::kScribe),
+        change("PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task,
+               Access::kScribe),
         change("DELETE", "/api/v1/incidents/{}/{}/tasks/{}", "Remove a task", delete_task),
         change("POST", "/api/v1/incidents/{}/{}/tasks/{}/ticket", "Create a task's ticket",
                post_ticket),
         {"GET", "/api/v1/incidents/{}/{}/timeline", Access::kViewer, "Read the timeline",
          with_call(get_timeline)},
-        change("POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note),
+        change("POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note,
+               Access::kScribe),
         change("PATCH", "/api/v1/incidents/{}/{}/timeline/{}", "Edit a note", patch_note),
         change("DELETE", "/api/v1/incidents/{}/{}/timeline/{}", "Remove a note", delete_note),
         change("POST", "/api/v1/incidents/{}/{}/updates", "Post a status update", post_update),
@@ -106,9 +108,8 @@ class ApiFeature final : public Feature, private work::Ticker {
   }
 
   Route change(std::string_view method, std::string_view path, std::string_view description,
-               RouteResponse (*serve)(const ApiRequest&)) {
-    return {method,           path,         Access::kResponder, description,
-            with_call(serve), QueryNames(), kApiBodyBytesMax};
+               RouteResponse (*serve)(const ApiRequest&), Access access = Access::kResponder) {
+    return {method, path, access, description, with_call(serve), QueryNames(), kApiBodyBytesMax};
   }
 
   std::shared_ptr<alerts::PageDirectory> pages_;

@@ -134,6 +134,16 @@ std::string reason_in(const Inputs& in) {
   return markup_from_plain(Inputs::text(in["reason"], kPageTextCharsMax).value_or(""));
 }
 
+bool is_from_scribe(const ApiRequest& call) { return call.request.caller.role == Role::kScribe; }
+
+// A task gives its assignees access to a private incident.
+bool would_let_in(const IncidentSummary& summary, const std::vector<std::string>& assignees) {
+  const auto is_outside = [&](const std::string& user) {
+    return !has_name(summary.audience, user);
+  };
+  return summary.privacy != Privacy::kPublic && std::ranges::any_of(assignees, is_outside);
+}
+
 }  // namespace
 
 RouteResponse post_page(const ApiRequest& call) {
@@ -259,6 +269,8 @@ RouteResponse post_task(const ApiRequest& call) {
   const std::vector<std::string> assignees = in.people(in["assignees"]);
   const std::string due = due_date_in(in["due"]);
   if (auto refusal = in.refusal()) return *refusal;
+  if (is_from_scribe(call) && would_let_in(incident->summary, assignees))
+    return error_response(403, "a scribe can assign a task only to those who see the incident");
   ApiTransaction transaction(call);
   const std::string id = task_id(transaction.request());
   const auto failure =
@@ -301,6 +313,9 @@ RouteResponse patch_task(const ApiRequest& call) {
   add_assignee_writes(*task, in.people(in["unassign"]), kOff, writes);
   if (removes) writes.push_back({restore.field, std::string(kOn)});
   if (auto refusal = in.refusal()) return *refusal;
+  const auto sets_status = [](const SetField& one) { return one.field.kind == FieldKind::kStatus; };
+  if (is_from_scribe(call) && !std::ranges::all_of(writes, sets_status))
+    return error_response(403, "a scribe can change only the status of a task");
   return write_fields(call, *incident, writes, *task);
 }
 

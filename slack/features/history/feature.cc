@@ -9,6 +9,7 @@
 #include "slack/domain/oncall/entries/safeguards.h"
 #include "slack/domain/people/people_list.h"
 #include "slack/features/history/query.h"
+#include "slack/features/history/workload_recorder.h"
 #include "slack/runtime/feature/documents.h"
 #include "slack/runtime/feature/worker.h"
 
@@ -54,6 +55,8 @@ class HistoryFeature final : public Feature, private work::Worker {
   void start(FeatureContext& context) override {
     context_ = &context;
     index_ = std::make_unique<FiringIndex>(context);
+    workload_ = std::make_unique<WorkloadRecorder>(context, *index_);
+    directory_->record_workload = std::bind_front(&WorkloadRecorder::catch_up, workload_.get());
     directory_->last_alert_of = std::bind_front(&HistoryFeature::last_alert_of, this);
   }
 
@@ -70,7 +73,7 @@ class HistoryFeature final : public Feature, private work::Worker {
              QueryNames({"service", "team", "since", "until"})}};
   }
 
-  [[nodiscard]] work::Workers workers() override { return {this}; }
+  [[nodiscard]] work::Workers workers() override { return {this, workload_.get()}; }
 
  private:
   [[nodiscard]] work::Prefixes follows() const override {
@@ -139,6 +142,7 @@ class HistoryFeature final : public Feature, private work::Worker {
   std::shared_ptr<alerts::PageDirectory> directory_;
   FeatureContext* context_ = nullptr;
   std::unique_ptr<FiringIndex> index_;
+  std::unique_ptr<WorkloadRecorder> workload_;
 };
 
 }  // namespace

@@ -63,6 +63,8 @@ class FiringIndex {
 
   // Changes collect for a while, unless this is called.
   void hurry() { refresh_at_ = crdt::Instant::min(); }
+  // Whether it has read all alerts that were stored when it began.
+  [[nodiscard]] bool is_complete() const { return is_complete_; }
   [[nodiscard]] bool is_current() const {
     return is_complete_ && changed_.empty() && stale_.empty();
   }

@@ -8,11 +8,11 @@
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/directory_api.h"
 #include "slack/features/paging/front/duty_api.h"
-#include "slack/features/paging/front/hours_report.h"
 #include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/schedule_api.h"
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/front/swap_api.h"
+#include "slack/features/paging/front/workload_api.h"
 #include "slack/features/paging/parts.h"
 
 namespace slack::paging {
@@ -74,6 +74,16 @@ class PagingRouteTables {
     return routes;
   }
 
+  [[nodiscard]] Route report(std::string_view path, std::string_view description,
+                             std::string_view format) const {
+    return {"GET",
+            path,
+            Access::kViewer,
+            description,
+            member(std::bind_front(get_on_call_report, format)),
+            QueryNames({"month", "from", "to", "schedule", "team", "format"})};
+  }
+
   [[nodiscard]] std::vector<Route> team_routes() const {
     return {
         {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}",
@@ -106,9 +116,8 @@ class PagingRouteTables {
          "Accept a request for cover", member(accept_swap)},
         {"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder,
          "Withdraw a request for cover", member(withdraw_swap)},
-        {"GET", "/api/v1/on-call/hours", Access::kViewer,
-         "Hours on call as CSV; ?from=TIME&to=TIME", member(get_on_call_hours),
-         QueryNames({"from", "to", "schedule"})},
+        report("/api/v1/on-call/report", "Each person's hours and pages; ?month=2026-03", "json"),
+        report("/api/v1/on-call/hours", "The same report as CSV", "csv"),
         {"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies",
          member(get_policies)},
         {"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows",

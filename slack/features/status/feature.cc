@@ -29,7 +29,8 @@ crdt::Result<void> resolve_publishers(const ApplyPreview& preview, const std::st
 
 void review_status_page(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const nlohmann::json& section = child(preview.file, "status_page");
-  if (section.is_null() || preview.peer == nullptr || member(section, "s3") != nullptr ||
+  if (section.is_null() || preview.peer == nullptr || !preview.peer->has_cluster() ||
+      member(section, "s3") != nullptr ||
       is_served_here(preview.peer->settings, string_at(section, "url"))) {
     return;
   }

@@ -6,11 +6,11 @@
 namespace slack {
 namespace {
 
-constexpr std::array<std::string_view, 5> kRoleNames{"nobody", "reader", "operator", "responder",
-                                                     "alerts"};
-constexpr std::array<std::string_view, 9> kAccessNames{"public",   "anyone",    "viewer",
-                                                       "reader",   "responder", "alerts",
-                                                       "operator", "status",    "responder"};
+constexpr std::array<std::string_view, 7> kRoleNames{"nobody", "reader",  "operator", "responder",
+                                                     "alerts", "planner", "scribe"};
+constexpr std::array<std::string_view, 11> kAccessNames{"public",    "anyone", "viewer",   "reader",
+                                                        "responder", "alerts", "operator", "status",
+                                                        "responder", "scribe", "planner"};
 
 }  // namespace
 
@@ -29,11 +29,25 @@ std::string_view to_string(Access access) {
 }
 
 bool permits(Access access, Role role) {
-  if (access == Access::kOpen || role == Role::kOperator) return true;
-  if (role == Role::kAlerts) return access == Access::kAlerts;
-  if (role == Role::kReader) return access == Access::kViewer || access == Access::kReader;
-  return role == Role::kResponder && (access == Access::kViewer || access == Access::kResponder ||
-                                      access == Access::kFullSignIn);
+  if (access == Access::kOpen) return true;
+  switch (role) {
+    case Role::kOperator:
+      return true;
+    case Role::kReader:
+      return access == Access::kViewer || access == Access::kReader;
+    case Role::kResponder:
+      return access == Access::kViewer || access == Access::kScribe ||
+             access == Access::kResponder || needs_full_sign_in(access);
+    case Role::kScribe:
+      return access == Access::kViewer || access == Access::kScribe;
+    case Role::kPlanner:
+      return access == Access::kPlanner;
+    case Role::kAlerts:
+      return access == Access::kAlerts;
+    case Role::kNobody:
+      break;
+  }
+  return false;
 }
 
 }  // namespace slack

@@ -1,6 +1,7 @@
 // Who sent a request to the admin listener, and what each role may do there.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,23 +11,41 @@
 namespace slack {
 
 // Sign-ins store these numbers.
-enum class Role : std::uint8_t { kNobody, kReader, kOperator, kResponder, kAlerts };
+enum class Role : std::uint8_t {
+  kNobody,
+  kReader,
+  kOperator,
+  kResponder,
+  kAlerts,
+  kPlanner,
+  kScribe,
+};
+
+// Those that a token can have.
+inline constexpr std::array kGrantedRoles{Role::kReader,  Role::kResponder, Role::kScribe,
+                                          Role::kPlanner, Role::kAlerts,    Role::kOperator};
 
 // Who may use a route. Operators may use all routes of the admin listener.
 enum class Access {
   kPublic,     // On the Slack listener. The feature authenticates the caller.
   kOpen,       // Anyone, without credentials.
-  kViewer,     // Readers and responders.
+  kViewer,     // Readers, responders and scribes.
   kReader,     // Readers.
   kResponder,  // Responders.
   kAlerts,     // Alert sources.
   kOperator,
   kStatusPage,  // On the status listener. Anyone.
   kFullSignIn,  // Responders, unless Caller::is_from_page.
+  kScribe,      // Scribes and responders.
+  kPlanner,     // Planners, and those of kFullSignIn.
 };
 
 [[nodiscard]] inline bool is_on_admin_listener(Access access) {
   return access != Access::kPublic && access != Access::kStatusPage;
+}
+
+[[nodiscard]] inline bool needs_full_sign_in(Access access) {
+  return access == Access::kFullSignIn || access == Access::kPlanner;
 }
 
 [[nodiscard]] std::string_view to_string(Role role);

@@ -110,6 +110,8 @@ inline constexpr DocumentKind kContactStatus{
     Purge::kLeaves};
 inline constexpr DocumentKind kTurns{
     "paging/turns/", "Whose turn it is in the steps that take turns", Purge::kLeaves};
+inline constexpr DocumentKind kWorkload{
+    "workload/", "When a person was paged and worked on incidents, in one month", Purge::kLeaves};
 inline constexpr DocumentKind kPageOutbox{"paging/outbox/", "A provider's status and pause",
                                           Purge::kLeaves};
 inline constexpr DocumentKind kScheduleEnds{
@@ -178,7 +180,7 @@ inline constexpr std::array kAll{
     &kTeamNews, &kUserGroups, &kTestAnswers, &kLinkKeys, &kZoneRules, &kSecretMarks, &kPerson,
     &kAccount, &kMemberLists, &kNoticeChoices, &kSignIns, &kPersonas, &kPicture, &kSlackToken,
     &kFollowReport, &kShared, &kProviders, &kClusterSettings, &kSites, &kGrants, &kPeerStates,
-    &kCutoffs, &kSelftestRuns};
+    &kCutoffs, &kSelftestRuns, &kWorkload};
 // clang-format on
 
 // Both kinds of alert record have this prefix, as do groups, heartbeats and the storm count.

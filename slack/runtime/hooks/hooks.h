@@ -54,6 +54,11 @@ struct PeerView {
   std::function<std::vector<std::string>()> peer_names{};
   DocumentReader* documents = nullptr;  // If set, it has the same documents, and decodes them once.
   FeatureContext* context = nullptr;    // Set for a feature.
+  // Set only by `muster check`, whose store is empty. Takes the error about a name that a file does
+  // not define, and returns whether a cluster could have it. `family` is empty for any person.
+  std::function<bool(std::string_view family, const crdt::Error&)> may_be_stored{};
+
+  [[nodiscard]] bool has_cluster() const { return may_be_stored == nullptr; }
 };
 
 struct StoredSetting;

@@ -8,6 +8,7 @@
 #include <regex>
 
 #include "tests/cluster/cluster.h"
+#include "tests/support/manual.h"
 
 namespace {
 
@@ -25,8 +26,8 @@ std::string run_in_demo(const std::string& file, int code) {
 
 // Removes what surrounds the transcript, which begins with a comment, and its ids and times.
 std::string comparable(const std::string& output) {
-  static const std::regex kVarying(
-      R"(\w{3} \d+ \w{3}  |\d\d:\d\d:\d\d|new[0-9a-f]{16}|All peers have stopped.\n)");
+  static const std::regex kVarying(std::string(tests::kPhonesDate) +
+                                   R"(|\d\d:\d\d:\d\d|new[0-9a-f]{16}|All peers have stopped.\n)");
   return std::regex_replace(output.substr(std::min(output.size(), output.find("# "))), kVarying,
                             "");
 }

@@ -197,7 +197,7 @@ TEST_F(AdminGrants, AnInvalidGrantIsRefusedWithAReason) {
   EXPECT_THAT(refusal(granted("", "reader", "x"), 400), HasSubstr("a name must have"));
   EXPECT_THAT(refusal(granted("a b", "reader", "x"), 400), HasSubstr("a name must have"));
   EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("and cannot be"));
-  EXPECT_THAT(refusal(granted("alice", "root", "x"), 400), HasSubstr("\\\"operator\\\""));
+  EXPECT_THAT(refusal(granted("alice", "root", "x"), 400), HasSubstr("alerts, operator"));
   EXPECT_THAT(refusal({{"name", "alice"}, {"role", "reader"}, {"hash", "12"}}, 400),
               HasSubstr("64 hexadecimal digits"));
   EXPECT_THAT(refusal(json::object(), 400), HasSubstr("a name must have"));

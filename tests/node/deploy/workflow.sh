@@ -12,7 +12,7 @@ fail() {
   exit 1
 }
 
-build/checkers/env/bin/actionlint .github/workflows/*.yaml
+build/checkers/env/bin/actionlint .github/workflows/*.yaml node/deploy/github-workflow.yaml
 grep -qx '  pull_request:' "$workflow" || fail "the workflow skips pull requests"
 # No test can run a workflow, so its logic belongs in scripts.
 ! grep -E ' run: *[|>]' .github/workflows/*.yaml || fail "the steps above have several lines"

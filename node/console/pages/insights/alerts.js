@@ -1,8 +1,7 @@
 // The figures about all alerts, with or without an incident.
-import { queryString } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { duration, plural, shortDay } from "../../ui/format.js";
-import { person, stats } from "../../ui/widgets.js";
+import { stats } from "../../ui/widgets.js";
 import { alertPath } from "../alerts/commands.js";
 import { ranking } from "./overview.js";
 
@@ -29,15 +28,6 @@ const noiseCells = ({ alert, firings, pages }) => [
 /** @param {AlertInsights} insights */
 export function alertsView({ since, firings, pages, time_to_acknowledge: time, ...lists }) {
   const atNight = lists.people.reduce((sum, one) => sum + one.at_night, 0);
-  const loads = lists.people.map((one) => [
-    person(one.person),
-    h(
-      "a",
-      { href: `#/alerts/past${queryString({ person: one.person.id })}` },
-      one.pages.toLocaleString(),
-    ),
-    one.at_night.toLocaleString(),
-  ]);
   const answer =
     time.firings === 0
       ? ["–", h("p.muted", "Nothing to measure yet")]
@@ -58,23 +48,14 @@ export function alertsView({ since, firings, pages, time_to_acknowledge: time, .
         ],
       ],
       ["Urgent pages", pages.toLocaleString()],
-      ["Pages at night", [atNight.toLocaleString(), h("p.muted", "From 22:00 to 07:00")]],
+      ["Pages at night", [atNight.toLocaleString(), h("p.muted", "From 22:00 to 06:00")]],
       ["Acknowledged after", answer],
     ]),
-    h(
-      "div.card-grid",
-      ranking(
-        "Noisiest alerts",
-        ["Alert", "Firings", "Pages"],
-        lists.noisiest.map(noiseCells),
-        "No alert has fired.",
-      ),
-      ranking(
-        "Pages per person",
-        ["Person", "Pages", "At night"],
-        loads,
-        "No alert has woken anyone.",
-      ),
+    ranking(
+      "Noisiest alerts",
+      ["Alert", "Firings", "Pages"],
+      lists.noisiest.map(noiseCells),
+      "No alert has fired.",
     ),
     lists.self_ending.length > 0 &&
       ranking(

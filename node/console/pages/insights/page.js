@@ -12,6 +12,7 @@ import { indexingNotice, loadSettings } from "../incident/labels.js";
 import { alertsView } from "./alerts.js";
 import { ChartView } from "./chart.js";
 import { modelsSection } from "./models.js";
+import { onCallReportPage, REPORT_PATH } from "./on_call.js";
 import { overviewView } from "./overview.js";
 
 /** @import { Insights } from "../../api/types.js" */
@@ -27,6 +28,7 @@ const PERIODS = ["4", DEFAULT_WEEKS, "26", "52"].map((weeks) => [weeks, `Last ${
  * @returns {import("../../router.js").Page}
  */
 export function insightsPage(signal, route) {
+  if (route.parts[1] === "on-call") return onCallReportPage(signal, route.query);
   let weeks = PERIODS.find(([each]) => each === route.query.get("weeks"))?.[0] ?? DEFAULT_WEEKS;
   const scope = {
     service: route.query.get("service") ?? "",
@@ -73,6 +75,7 @@ export function insightsPage(signal, route) {
       "The alerts and incidents that you may see.",
       team.view(reload),
       select(PERIODS, weeks, setPeriod, { "aria-label": "Period" }),
+      !session.current?.user.guest && h("a.button", { href: `#${REPORT_PATH}` }, "On-call report"),
     ),
     (insights.data?.partial || alerts.data?.partial) && indexingNotice(),
     h("h2", "Alerts"),

@@ -1,6 +1,6 @@
 // The one view of schedules: who is on call, who is the backup, and who is away.
 
-import { apiUrl, request } from "../../api/client.js";
+import { request } from "../../api/client.js";
 import { mayAdd, mayEdit } from "../../api/directory.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
@@ -51,7 +51,6 @@ function presentView({ on_call: shift, backup = [], names }) {
 /** @param {Directory} directory */
 function footView(directory) {
   const hasAny = directory.schedules.length > 0;
-  const hours = { href: apiUrl("/on-call/hours"), download: "" };
   return h(
     "div.row",
     hasAny && [
@@ -61,7 +60,7 @@ function footView(directory) {
     ],
     h(
       "p.row.small.footnote",
-      hasAny && h("a", hours, "Last month's hours (CSV)"),
+      hasAny && h("a", { href: "#/insights/on-call" }, "Last month's report"),
       h("a", { href: "#/on-call/services" }, "Maintenance and heartbeats"),
     ),
   );

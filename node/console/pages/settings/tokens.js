@@ -29,6 +29,8 @@ const HEADINGS = ["Name", "Role", "Granted by", "State"];
 const ROLES = [
   ["alerts", "Alerts: only delivers alerts"],
   ["responder", "Responder: works on incidents"],
+  ["scribe", "Scribe: reads, and adds tasks and notes"],
+  ["planner", "Planner: only previews changes to settings"],
   ["reader", "Reader: changes nothing"],
   ["operator", "Operator: may do everything"],
 ];

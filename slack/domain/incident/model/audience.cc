@@ -138,7 +138,7 @@ bool is_open_to(const Tenant& viewer, Privacy privacy, std::string_view home,
 bool is_visible_to(const Caller& caller, Privacy privacy, std::string_view home,
                    std::string_view audience, const AppSettings& settings) {
   if (caller.role == Role::kOperator) return true;
-  if (caller.role == Role::kResponder && has_name(audience, caller.actor())) return true;
+  if (permits(Access::kScribe, caller.role) && has_name(audience, caller.actor())) return true;
   if (caller.guest) return false;
   if (caller.user.empty()) return privacy == Privacy::kPublic;
   return is_open_to({caller.team, caller.enterprise}, privacy, home, settings);

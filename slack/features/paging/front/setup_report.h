@@ -22,14 +22,16 @@ struct SetupReport {
   // Runs the steps, and then responds.
   static void send(const std::shared_ptr<SetupReport>& report, const LongKind& kind,
                    const Respond& respond) {
-    in_parts(
-        report->context, kind, respond, [report](Budget& budget) -> std::optional<RouteResponse> {
-          const auto& read = report->setup.reader().keys_read();
-          for (std::size_t before = read.size(); report->steps.run_next(); before = read.size()) {
-            if (!budget.spend((1 + read.size() - before) * Budget::kDocument)) return std::nullopt;
-          }
-          return report->response();
-        });
+    in_parts(report->context, kind, respond,
+             [report](Budget& budget) -> std::optional<RouteResponse> {
+               const auto& read = report->setup.reader().keys_read();
+               for (std::size_t before = read.size();
+                    const std::size_t weight = report->steps.run_next(); before = read.size()) {
+                 if (!budget.spend((weight + read.size() - before) * Budget::kDocument))
+                   return std::nullopt;
+               }
+               return report->response();
+             });
   }
 
   FeatureContext& context;

@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/workload.h"
 #include "slack/features/paging/pages/page_history.h"
 #include "slack/features/paging/send/outboxes.h"
 #include "slack/features/paging/send/sent_message.h"
@@ -35,6 +36,14 @@ alerts::HistoryEvent event_of_attempt(HistoryType type, const std::string& route
 }
 
 PageRef ref_of(const FoundPage& found) { return {found.incident, found.page.value().id}; }
+
+void count_for_report(FeatureContext& context, const std::string& user, const FoundPage& found,
+                      crdt::WallTime now) {
+  const Page& page = found.page.value();
+  if (page.alerts.is_quiet || !PersonId(user).is_person()) return;
+  count_page(context, user, alerts::history_id({page.id, user}),
+             CountedPage{now, found.incident.name(), page.alerts.has_hidden});
+}
 
 }  // namespace
 
@@ -87,6 +96,7 @@ void Outcomes::record_acceptance(const Sending& sending, const SendResult& resul
     store_.record_sent(ref_of(content.pages[i]), route, outcome);
     if (outcome.steps == 1 || !crdt::injected(crdt::Bug::kHistoryMissesLaterSteps))
       note_for_page(context_, content.pages[i].page.value(), sent);
+    count_for_report(context_, user, content.pages[i], now);
     if (receipt) store_.record_receipt(ref_of(content.pages[i]), *receipt);
   }
   // Where a report follows, only that shows that a contact works again.

@@ -48,11 +48,13 @@ TEST_F(RouteLimits, EveryAdminRouteRefusesOneByteMoreThanItsListedLimit) {
     const std::string line = std::string(method).append(" ").append(path);
     SCOPED_TRACE(line);
     const std::size_t limit = route.at("body_bytes_max");
-    EXPECT_LE(limit, (path == "/import"                               ? 32U
-                      : path.starts_with("/api/v1/alerts/")           ? 16U
-                      : path == "/apply" || path == "/rehearsal-copy" ? 4U
-                                                                      : 1U)
-                         << 20);
+    EXPECT_LE(
+        limit,
+        (path == "/import"                                                                  ? 32U
+         : path.starts_with("/api/v1/alerts/")                                              ? 16U
+         : path == "/apply" || path == "/rehearsal-copy" || path == "/api/v1/configuration" ? 4U
+                                                                                            : 1U)
+            << 20);
     EXPECT_EQ(refusal(line, limit), "");
     const std::string message = refusal(line + "?a=b", limit + 1);
     EXPECT_THAT(message, HasSubstr("limit of " + std::to_string(limit) + " bytes"));

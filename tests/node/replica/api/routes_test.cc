@@ -8,8 +8,8 @@ namespace {
 
 using testing::ElementsAre;
 
-// Who may use each route: "-" without credentials, (r)eader, re(s)ponder, (a)lerts, (o)perator.
-// teams_test.cc has what depends on being a guest, a member or a manager.
+// Who may use each route: "-" without credentials, (r)eader, re(s)ponder, (a)lerts, (o)perator,
+// s(c)ribe, (p)lanner. teams_test.cc has what depends on being a guest, a member or a manager.
 const std::map<std::string, std::string> kRouteRoles = {
     {"GET /", "ro"},
     {"GET /admins", "ro"},
@@ -30,7 +30,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"DELETE /settings/", "o"},
     {"GET /settings-findings", "ro"},
     {"GET /sites", "ro"},
-    {"GET /paging/probe", "-rsao"},
+    {"GET /paging/probe", "-rsaocp"},
     {"GET /events", "o"},
     {"POST /forget", "o"},
     {"POST /import", "o"},
@@ -56,23 +56,24 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /personas/picture", "ro"},
     {"POST /personas/picture", "o"},
     {"POST /personas/remove", "o"},
-    {"GET /ui", "-rsao"},
-    {"GET /ui/*", "-rsao"},
-    {"GET /api/v1/openapi.yaml", "-rsao"},
-    {"POST /api/v1/session", "-rsao"},
-    {"GET /api/v1/session", "rso"},
-    {"DELETE /api/v1/session", "rso"},
-    {"GET /api/v1/alerts", "rso"},
-    {"GET /api/v1/alerts/{}", "rso"},
+    {"GET /ui", "-rsaocp"},
+    {"GET /ui/*", "-rsaocp"},
+    {"GET /api/v1/openapi.yaml", "-rsaocp"},
+    {"POST /api/v1/session", "-rsaocp"},
+    {"GET /api/v1/session", "rsoc"},
+    {"DELETE /api/v1/session", "rsoc"},
+    {"GET /api/v1/alerts", "rsoc"},
+    {"GET /api/v1/alerts/{}", "rsoc"},
     {"GET /api/v1/sign-ins", "o"},
     {"POST /api/v1/sign-ins", "o"},
     {"DELETE /api/v1/sign-ins/", "o"},
-    {"GET /api/v1/sign-in", "-rsao"},
-    {"POST /api/v1/sign-in/link", "-rsao"},
-    {"GET /api/v1/oidc/start", "-rsao"},
-    {"GET /api/v1/oidc/callback", "-rsao"},
+    {"GET /api/v1/sign-in", "-rsaocp"},
+    {"POST /api/v1/sign-in/link", "-rsaocp"},
+    {"GET /api/v1/oidc/start", "-rsaocp"},
+    {"GET /api/v1/oidc/callback", "-rsaocp"},
     {"GET /api/v1/configuration", "o"},
-    {"POST /api/v1/configuration", "o"},
+    {"POST /api/v1/configuration", "op"},
+    {"POST /api/v1/mcp", "rsoc"},
     {"GET /api/v1/tokens", "o"},
     {"POST /api/v1/tokens", "o"},
     {"POST /api/v1/tokens/revoke", "o"},
@@ -96,10 +97,10 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /api/v1/selftest", "o"},
     {"POST /api/v1/selftest", "o"},
     {"DELETE /api/v1/selftest", "o"},
-    {"POST /api/v1/alerts/selftest/{}", "-rsao"},
-    {"GET /api/v1/mailbox", "rso"},
+    {"POST /api/v1/alerts/selftest/{}", "-rsaocp"},
+    {"GET /api/v1/mailbox", "rsoc"},
     {"POST /api/v1/mailbox/test", "o"},
-    {"GET /api/v1/monitors", "rso"},
+    {"GET /api/v1/monitors", "rsoc"},
     {"POST /api/v1/services/{}/try-mapping", "so"},
     {"POST /v2/enqueue", "ao"},
     {"POST /v2/alerts", "ao"},
@@ -119,32 +120,32 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"PUT /v2/heartbeats/{}/ping", "ao"},
     {"PATCH /v2/heartbeats/{}/ping", "ao"},
     {"POST /api/v1/alert-rules/test", "o"},
-    {"GET /api/v1/heartbeats", "rso"},
-    {"GET /api/v1/maintenance", "rso"},
+    {"GET /api/v1/heartbeats", "rsoc"},
+    {"GET /api/v1/maintenance", "rsoc"},
     {"POST /api/v1/maintenance", "so"},
     {"DELETE /api/v1/maintenance/{}", "so"},
-    {"GET /paging/selftest/{}", "-rsao"},
-    {"GET /paging/ack", "-rsao"},
-    {"POST /paging/ack", "-rsao"},
-    {"GET /paging/sign-in", "-rsao"},
-    {"POST /paging/sign-in", "-rsao"},
-    {"GET /paging/calendar.ics", "-rsao"},
-    {"POST /paging/twilio/sms", "-rsao"},
-    {"POST /paging/twilio/call", "-rsao"},
-    {"POST /paging/twilio/status", "-rsao"},
-    {"POST /paging/telegram", "-rsao"},
+    {"GET /paging/selftest/{}", "-rsaocp"},
+    {"GET /paging/ack", "-rsaocp"},
+    {"POST /paging/ack", "-rsaocp"},
+    {"GET /paging/sign-in", "-rsaocp"},
+    {"POST /paging/sign-in", "-rsaocp"},
+    {"GET /paging/calendar.ics", "-rsaocp"},
+    {"POST /paging/twilio/sms", "-rsaocp"},
+    {"POST /paging/twilio/call", "-rsaocp"},
+    {"POST /paging/twilio/status", "-rsaocp"},
+    {"POST /paging/telegram", "-rsaocp"},
     {"POST /api/v1/rooms/{}/test-page", "o"},
-    {"GET /api/v1/directory", "rso"},
+    {"GET /api/v1/directory", "rsoc"},
     {"GET /api/v1/people/{}/shifts", "so"},
-    {"GET /api/v1/people/{}/duties", "rso"},
+    {"GET /api/v1/people/{}/duties", "rsoc"},
     {"POST /api/v1/people/{}/away", "so"},
     {"DELETE /api/v1/people/{}/away/{}", "so"},
     {"PUT /api/v1/people/{}/zone", "so"},
     {"POST /api/v1/people/{}/invitation", "o"},
     {"POST /api/v1/schedules/{}/preview", "so"},
-    {"GET /api/v1/policies/{}/on-call", "rso"},
+    {"GET /api/v1/policies/{}/on-call", "rsoc"},
     {"POST /api/v1/policies/{}/preview", "so"},
-    {"GET /api/v1/services/{}", "rso"},
+    {"GET /api/v1/services/{}", "rsoc"},
     {"POST /api/v1/services/{}/test-alert", "so"},
     {"POST /api/v1/services/{}/tokens", "o"},
     {"GET /api/v1/services/{}/tokens", "o"},
@@ -155,20 +156,21 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/providers/{}/test-page", "o"},
     {"POST /api/v1/maintenance/preview", "so"},
     {"GET /api/v1/health", "ro"},
-    {"GET /ui/status", "-rsao"},
-    {"GET /ui/status/*", "-rsao"},
-    {"GET /api/v1/schedules", "rso"},
-    {"GET /api/v1/schedules/{}", "rso"},
-    {"GET /api/v1/schedules/{}/on-call", "rso"},
+    {"GET /ui/status", "-rsaocp"},
+    {"GET /ui/status/*", "-rsaocp"},
+    {"GET /api/v1/schedules", "rsoc"},
+    {"GET /api/v1/schedules/{}", "rsoc"},
+    {"GET /api/v1/schedules/{}/on-call", "rsoc"},
     {"POST /api/v1/schedules/{}/overrides", "so"},
     {"POST /api/v1/schedules/{}/overrides/preview", "so"},
     {"POST /api/v1/schedules/{}/swaps", "so"},
     {"POST /api/v1/schedules/{}/swaps/{}/accept", "so"},
     {"DELETE /api/v1/schedules/{}/swaps/{}", "so"},
-    {"GET /api/v1/on-call/hours", "rso"},
+    {"GET /api/v1/on-call/report", "rsoc"},
+    {"GET /api/v1/on-call/hours", "rsoc"},
     {"DELETE /api/v1/schedules/{}/overrides/{}", "so"},
-    {"GET /api/v1/policies", "rso"},
-    {"GET /api/v1/on-call/warnings", "rso"},
+    {"GET /api/v1/policies", "rsoc"},
+    {"GET /api/v1/on-call/warnings", "rsoc"},
     {"GET /api/v1/people/{}/contacts", "so"},
     {"PUT /api/v1/people/{}/contacts", "so"},
     {"GET /api/v1/people/{}/notices", "so"},
@@ -177,16 +179,16 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/people/{}/test-page", "so"},
     {"POST /api/v1/people/{}/calendar", "so"},
     {"DELETE /api/v1/people/{}/calendar", "so"},
-    {"GET /api/v1/status", "rso"},
-    {"GET /api/v1/status/files", "rso"},
-    {"GET /api/v1/status/incidents", "rso"},
+    {"GET /api/v1/status", "rsoc"},
+    {"GET /api/v1/status/files", "rsoc"},
+    {"GET /api/v1/status/incidents", "rsoc"},
     {"POST /api/v1/status/incidents", "so"},
-    {"GET /api/v1/status/incidents/{}", "rso"},
+    {"GET /api/v1/status/incidents/{}", "rsoc"},
     {"DELETE /api/v1/status/incidents/{}", "so"},
     {"POST /api/v1/status/incidents/{}/updates", "so"},
     {"PATCH /api/v1/status/incidents/{}/updates/{}", "so"},
     {"DELETE /api/v1/status/incidents/{}/updates/{}", "so"},
-    {"GET /api/v1/changes", "rso"},
+    {"GET /api/v1/changes", "rsoc"},
     {"POST /api/v1/declaration-preview", "so"},
     {"POST /api/v1/incidents/{}/{}/tasks/{}/ticket", "so"},
     {"GET /api/v1/tracker", "o"},
@@ -194,29 +196,29 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"DELETE /api/v1/tracker", "o"},
     {"POST /api/v1/tracker/test", "o"},
     {"GET /tracker-findings", "ro"},
-    {"GET /api/v1/people", "rso"},
-    {"GET /api/v1/settings", "rso"},
-    {"GET /api/v1/tasks", "rso"},
-    {"GET /api/v1/insights", "rso"},
-    {"GET /api/v1/insights/alerts", "rso"},
-    {"GET /api/v1/firings", "rso"},
-    {"GET /api/v1/alerts/{}/history", "rso"},
-    {"GET /api/v1/incidents", "rso"},
+    {"GET /api/v1/people", "rsoc"},
+    {"GET /api/v1/settings", "rsoc"},
+    {"GET /api/v1/tasks", "rsoc"},
+    {"GET /api/v1/insights", "rsoc"},
+    {"GET /api/v1/insights/alerts", "rsoc"},
+    {"GET /api/v1/firings", "rsoc"},
+    {"GET /api/v1/alerts/{}/history", "rsoc"},
+    {"GET /api/v1/incidents", "rsoc"},
     {"POST /api/v1/incidents", "so"},
-    {"GET /api/v1/incidents/{}/{}", "rso"},
+    {"GET /api/v1/incidents/{}/{}", "rsoc"},
     {"PATCH /api/v1/incidents/{}/{}", "so"},
     {"POST /api/v1/incidents/{}/{}/commands", "so"},
     {"POST /api/v1/incidents/{}/{}/pages", "so"},
     {"POST /api/v1/incidents/{}/{}/conflicts", "so"},
     {"POST /api/v1/incidents/{}/{}/merge-report", "so"},
-    {"GET /api/v1/incidents/{}/{}/postmortem", "rso"},
+    {"GET /api/v1/incidents/{}/{}/postmortem", "rsoc"},
     {"PATCH /api/v1/incidents/{}/{}/postmortem", "so"},
-    {"GET /api/v1/incidents/{}/{}/tasks", "rso"},
-    {"POST /api/v1/incidents/{}/{}/tasks", "so"},
-    {"PATCH /api/v1/incidents/{}/{}/tasks/{}", "so"},
+    {"GET /api/v1/incidents/{}/{}/tasks", "rsoc"},
+    {"POST /api/v1/incidents/{}/{}/tasks", "soc"},
+    {"PATCH /api/v1/incidents/{}/{}/tasks/{}", "soc"},
     {"DELETE /api/v1/incidents/{}/{}/tasks/{}", "so"},
-    {"GET /api/v1/incidents/{}/{}/timeline", "rso"},
-    {"POST /api/v1/incidents/{}/{}/timeline", "so"},
+    {"GET /api/v1/incidents/{}/{}/timeline", "rsoc"},
+    {"POST /api/v1/incidents/{}/{}/timeline", "soc"},
     {"PATCH /api/v1/incidents/{}/{}/timeline/{}", "so"},
     {"DELETE /api/v1/incidents/{}/{}/timeline/{}", "so"},
     {"POST /api/v1/incidents/{}/{}/updates", "so"}};
@@ -247,6 +249,8 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
                                               {'r', kReader},
                                               {'s', team.grant("ann", "responder")},
                                               {'a', team.grant("alerts", "alerts")},
+                                              {'c', team.grant("agent", "scribe")},
+                                              {'p', team.grant("ci", "planner")},
                                               {'o', kOperator}};
   for (const auto& [route, roles] : kRouteRoles) {
     const auto [method, path] = sample_of(route, "T1/C1");
@@ -255,7 +259,8 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
       SCOPED_TRACE(route + " as " + role);
       const int refusal = open || roles.contains(role) ? 0 : role == '-' || role == 'x' ? 401 : 403;
       const auto refusal_for = [&, method = method, path = path](const std::string& who) {
-        const int status = team.call(method, path, {}, {who}).status;
+        const char* query = route == "POST /api/v1/configuration" ? "?dry_run=true" : "";
+        const int status = team.call(method, path + query, {}, {who}).status;
         return status == 401 || status == 403 ? status : 0;
       };
       EXPECT_EQ(refusal_for(token), refusal);
@@ -263,6 +268,43 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
       // A cookie has its token's role below /api/v1, and none elsewhere.
       const std::string cookie = team.sign_in({{"token", token.substr(7)}});
       EXPECT_EQ(refusal_for(cookie), path.starts_with("//") && !open ? 401 : refusal);
+    }
+  }
+}
+
+TEST(ApiAccess, EachToolAdmitsExactlyItsRoles) {
+  const std::map<std::string, std::string> tool_roles{
+      {"search_incidents", "rsoc"}, {"get_incident", "rsoc"},  {"get_timeline", "rsoc"},
+      {"list_tasks", "rsoc"},       {"search_alerts", "rsoc"}, {"get_alert", "rsoc"},
+      {"who_is_on_call", "rsoc"},   {"why_paged", "rsoc"},     {"add_task", "soc"},
+      {"finish_task", "soc"},       {"add_note", "soc"}};
+  ApiTeam team;
+  const std::map<char, std::string> tokens = {{'r', kReader},
+                                              {'s', team.grant("ann", "responder")},
+                                              {'a', team.grant("alerts", "alerts")},
+                                              {'c', team.grant("agent", "scribe")},
+                                              {'p', team.grant("ci", "planner")},
+                                              {'o', kOperator}};
+  const auto send = [&](const std::string& token, const char* method, const json& params) {
+    return team.call("POST", "/mcp",
+                     {{"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", params}},
+                     {token});
+  };
+  const json tools = send(kOperator, "tools/list", json::object()).body["result"]["tools"];
+  ASSERT_EQ(tools.size(), tool_roles.size());
+  for (const json& tool : tools) {
+    json arguments = json::object();
+    for (const std::string name : tool["inputSchema"].value("required", json::array()))
+      arguments[name] = name == "incident" ? "T1/C1" : "U1";
+    for (const auto& [role, token] : tokens) {
+      SCOPED_TRACE(tool["name"].dump() + " as " + role);
+      const bool is_admitted = tool_roles.at(tool["name"]).contains(role);
+      const Answer answer =
+          send(token, "tools/call", {{"name", tool["name"]}, {"arguments", arguments}});
+      EXPECT_EQ(!answer.reply.body.contains("needs the role"), is_admitted);
+      EXPECT_EQ(send(token, "tools/list", json::object())
+                    .reply.body.contains("\"name\":" + tool["name"].dump()),
+                is_admitted);
     }
   }
 }
@@ -294,7 +336,8 @@ TEST(ApiAccess, APeerWithAFullDiskServesReadsAndRefusesWrites) {
   EXPECT_EQ(team.read("/incidents", {cookie})["incidents"].size(), 1);
   for (const auto& [route, roles] : kRouteRoles) {
     const auto [method, target] = sample_of(route, path.substr(path.find("default")));
-    if (target.starts_with("//") || target == "/rehearsal") continue;  // That one only reads.
+    // The last two can serve a request that only reads.
+    if (target.starts_with("//") || target == "/rehearsal" || target == "/mcp") continue;
     const int status = team.call(method, target == "/sign-ins/x" ? "/sign-ins/user-U1" : target,
                                  {{"token", "operator.0123"}}, {cookie})
                            .status;

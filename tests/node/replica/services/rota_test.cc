@@ -120,14 +120,17 @@ TEST(Schedules, AUserGroupFollowsAndAMissingOneIsReported) {
 
 TEST(Schedules, TheReportCountsNightsAndWeekendsAcrossAClockChange) {
   Shop team(kRota);
+  for (const std::string user : {"U2", "U3"})
+    team.write("PUT", "/people/" + user + "/zone", {{"zone", "Europe/Berlin"}});
   // Bob has the week from 19 October, whose Saturday night has an extra hour.
   const std::string csv =
       team.call("GET", "/on-call/hours?from=2026-10-19T07:00:00Z&to=2026-10-26T09:00:00Z")
           .reply.body;
   EXPECT_EQ(csv,
-            "person,name,zone,schedules,hours,night_hours,weekend_hours,night_or_weekend_hours\r\n"
-            "U2,Bob,Europe/Berlin,rota,169.00,57.00,49.00,89.00\r\n"
-            "U3,Cy,Europe/Berlin,rota,1.00,0.00,0.00,0.00\r\n");
+            "person,name,zone,schedules,hours,night_hours,weekend_hours,night_or_weekend_hours,"
+            "pages,night_pages,incident_hours\r\n"
+            "U2,Bob,Europe/Berlin,rota,169.00,57.00,49.00,89.00,0,0,0.00\r\n"
+            "U3,Cy,Europe/Berlin,rota,1.00,0.00,0.00,0.00,0,0,0.00\r\n");
   EXPECT_EQ(team.call("GET", "/on-call/hours?from=2026-01-01&to=2027-01-01").status, 400);
 }
 

@@ -43,7 +43,7 @@ TEST(ValueReader, RefusesNullAsASetting) {
 
 TEST(JsonFile, FindsARepeatedKeyInsideArrays) {
   constexpr std::string_view kText = R"({"a": [1, [], {"b": {}, "c": 1, "c": 2}]})";
-  EXPECT_EQ(parse_json_file(kText).error().message, "$.a[2].c: the key appears twice");
+  EXPECT_EQ(parse_json_file(kText).error().message, "line 1: $.a[2].c: the key appears twice");
   EXPECT_EQ(parse_json_file(kText, RepeatedKeys::kKeepLastInArrays).value()["a"][2]["c"], 2);
   EXPECT_FALSE(parse_json_file(R"({"a": [], "a": []})", RepeatedKeys::kKeepLastInArrays));
 }
