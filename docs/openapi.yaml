@@ -4206,7 +4206,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/PersonId'}
         name: {type: string}
-        role: {enum: [reader, responder, operator]}
+        role: {enum: [reader, responder, scribe, operator]}
         guest: {type: boolean}
     Peer:
       type: object

@@ -95,7 +95,9 @@ std::optional<AccessRefusal> review_effects(const AdminRequest& request,
       return {{403, allowed.error().message}};
     plan.news = news_for_other_teams(proposal, scan, request.caller.user, plan.shared_with);
   }
-  for (const auto& [entry, users] : deleted_in_use(proposal, scan.uses())) {
+  const bool is_planner = request.caller.role == slack::Role::kPlanner;
+  for (const auto& [entry, users] :
+       deleted_in_use(proposal, is_planner ? scan.public_uses() : scan.uses())) {
     if (is_from_console(request))
       return {
           {422, entry.path() + ": it is still used by " + users + "; change or end that first"}};

@@ -40,6 +40,8 @@ struct ToolRun {
         ToolStep step = call.tool->next(call.arguments, answers);
         if (auto* result = std::get_if<nlohmann::json>(&step))
           return crdt::Result<nlohmann::json>(std::move(*result));
+        if (auto* error = std::get_if<crdt::Error>(&step))
+          return crdt::Result<nlohmann::json>(*error);
         awaited = std::make_shared<std::optional<slack::RouteResponse>>();
         call_route(
             context, caller, std::get<RouteCall>(step),

@@ -22,6 +22,7 @@ using slack::child;
 using slack::string_at;
 
 constexpr std::size_t kListedMax = 20;
+constexpr const char* kStillIndexing = "This peer is still indexing, so some may be missing.";
 
 constexpr Parameter kIncidentId{"incident", "An incident's id, such as T012AB/C034CD", true,
                                 R"(^[\w-]+/[\w~-]+$)"};
@@ -46,8 +47,7 @@ nlohmann::json list_result(std::string_view name, nlohmann::json items,
   nlohmann::json result{{name, std::move(items)}};
   if (const std::string next = string_at(page, "next"); !next.empty())
     result["more"] = "There are more. Repeat the call with after: " + next;
-  if (slack::true_at(page, "partial"))
-    result["partial"] = "This peer is still indexing, so some may be missing.";
+  if (slack::true_at(page, "partial")) result["partial"] = kStillIndexing;
   return result;
 }
 
@@ -85,7 +85,9 @@ nlohmann::json each_of(const nlohmann::json& list,
 void add_history(nlohmann::json& result, const nlohmann::json& events) {
   const std::size_t first = events.size() - std::min(events.size(), kListedMax);
   result["history"] = brief_items(events, {"time", "text"}, first);
-  if (first > 0) result["more"] = std::format("{} earlier events are in the console.", first);
+  if (first == 0) return;
+  result["more"] = slack::trim(
+      std::format("{} The console has {} earlier events.", string_at(result, "more"), first));
 }
 
 ToolStep search_incidents(const Arguments& arguments, const Answers& answers) {
@@ -159,25 +161,32 @@ ToolStep get_alert(const Arguments& arguments, const Answers& answers) {
   return result;
 }
 
-// Returns the entry of the directory's list that has this name or title, or null.
+bool has_in_name(const nlohmann::json& entry, const std::string& typed) {
+  return slack::casefold(crdt::concat(string_at(entry, "name"), " ", string_at(entry, "title")))
+      .contains(slack::casefold(typed));
+}
+
+// Returns the entry of a list in the directory that has this name or title, or else the only one
+// that has it as a part, or null.
 nlohmann::json entry_named(const nlohmann::json& list, const std::string& typed) {
   const std::string wanted = slack::casefold(typed);
+  std::vector<const nlohmann::json*> similar;
   for (const nlohmann::json& one : list) {
     if (string_at(one, "name") == wanted || slack::casefold(string_at(one, "title")) == wanted)
       return one;
+    if (!typed.empty() && has_in_name(one, typed)) similar.push_back(&one);
   }
-  return nullptr;
+  return similar.size() == 1 ? *similar.front() : nlohmann::json();
 }
 
 nlohmann::json schedules_result(const nlohmann::json& directory, const std::string& typed) {
   std::map<std::string, std::string> names;
   for (const nlohmann::json& person : child(directory, "people"))
     names[string_at(person, "id")] = string_at(person, "name");
+  const std::string team = string_at(entry_named(child(directory, "teams"), typed), "name");
   nlohmann::json found = nlohmann::json::array();
   for (const nlohmann::json& one : child(directory, "schedules")) {
-    const std::string text = crdt::concat(string_at(one, "name"), " ", string_at(one, "title"), " ",
-                                          string_at(one, "team"));
-    if (!slack::casefold(text).contains(slack::casefold(typed))) continue;
+    if (!has_in_name(one, typed) && (team.empty() || string_at(one, "team") != team)) continue;
     nlohmann::json& row = found.emplace_back(brief(one, {"name", "team", "until"}));
     row["on_call"] = nlohmann::json::array();
     for (const nlohmann::json& id : child(one, "people")) row["on_call"].push_back(names[id]);
@@ -200,6 +209,10 @@ ToolStep who_is_on_call(const Arguments& arguments, const Answers& answers) {
   const std::string policy =
       service.is_null() ? string_at(entry_named(child(answers[0], "policies"), typed), "name")
                         : string_at(service, "policy");
+  if (policy.empty() && !typed.empty() && result["schedules"].empty()) {
+    return crdt::Error("no schedule or policy was found for " + slack::quote_typed(typed) +
+                       "; give a whole name, or none to list all schedules");
+  }
   if (policy.empty()) return result;
   if (answers.size() == 1) return RouteCall{crdt::concat("/api/v1/policies/", policy, "/on-call")};
   result.update({{"policy", policy},
@@ -215,6 +228,10 @@ ToolStep why_paged(const Arguments& arguments, const Answers& answers) {
   const nlohmann::json& firings = child(answers[0], "firings");
   nlohmann::json result{{"alerts", each_of(firings, brief_firing)},
                         {"incidents", each_of(child(answers[1], "incidents"), brief_incident)}};
+  if (!child(answers[0], "next").is_null() || !child(answers[1], "next").is_null())
+    result["more"] = "There are earlier ones. search_alerts lists all alerts of a person.";
+  if (slack::true_at(answers[0], "partial") || slack::true_at(answers[1], "partial"))
+    result["partial"] = kStillIndexing;
   if (firings.empty()) return result;
   if (answers.size() == 2) {
     return RouteCall{
@@ -250,8 +267,10 @@ ToolStep finish_task(const Arguments& arguments, const Answers& answers) {
   for (const nlohmann::json& one : child(answers[0], "statuses")) {
     if (status.empty() && slack::true_at(one, "finished")) status = string_at(one, "name");
   }
-  return change_call("PATCH", incident_path(arguments, "/tasks/" + arguments.at("task")),
-                     {{"status", status}}, arguments);
+  const std::string& task = arguments.at("task");
+  return change_call(
+      "PATCH", incident_path(arguments, "/tasks/" + task.substr(task.starts_with('#') ? 1 : 0)),
+      {{"status", status}}, arguments);
 }
 
 ToolStep add_note(const Arguments& arguments, const Answers& answers) {
@@ -323,7 +342,7 @@ std::vector<Tool> writing_tools() {
            slack::Access::kScribe},
           {"finish_task",
            "Mark a task as done.",
-           {kIncidentId, {"task", "The task's number, such as 3", true, R"(^\w+$)"}, kKey},
+           {kIncidentId, {"task", "The task's number, such as 3", true, R"(^#?\w+$)"}, kKey},
            finish_task,
            slack::Access::kScribe},
           {"add_note",
@@ -378,7 +397,8 @@ crdt::Result<Arguments> read_arguments(const Tool& tool, const nlohmann::json& g
         text.empty() ? !one.is_required && (value.is_null() || value.is_string())
                      : one.pattern.empty() || re2::RE2::FullMatch(text, std::string(one.pattern));
     if (!is_valid)
-      return crdt::Error(crdt::concat(one.name, ": expected a string. ", one.description));
+      return crdt::Error(
+          crdt::concat(one.name, ": expected a string as described: ", one.description));
     arguments[one.name] = text;
   }
   return arguments;

@@ -19,8 +19,8 @@ namespace node::mcp {
 using Arguments = std::map<std::string_view, std::string>;
 // The bodies of the responses so far.
 using Answers = std::vector<nlohmann::json>;
-// The next request, or the result.
-using ToolStep = std::variant<RouteCall, nlohmann::json>;
+// The next request, the result or a failure.
+using ToolStep = std::variant<RouteCall, nlohmann::json, crdt::Error>;
 
 // Every parameter is a string.
 struct Parameter {

@@ -76,7 +76,7 @@ TEST(CommandLine, AUsageErrorNamesTheCommandToAskForHelp) {
            {{"backup", "--to", "x"}, "see muster backup --help\n"},
            {{"invite", "--letter", "ab", "--data", "x"}, "one letter, a to z; see muster invite"},
            {{"admins", "grant", "al", "--role", "king", "--data", "x"},
-            "{reader,responder,alerts,operator}"}}) {
+            "{reader,responder,scribe,planner,alerts,operator}"}}) {
     const Outcome said = say(line);
     EXPECT_EQ(said.code, 2);
     EXPECT_THAT(said.text, testing::AllOf(testing::StartsWith("muster: "), HasSubstr(help)));

@@ -59,7 +59,8 @@ class OfflineCheck {
     if (!plan->refusal.empty()) return crdt::Error(plan->refusal);
     // A cluster only warns of the other missing entries.
     for (const slack::oncall::Reference& one : plan->proposal->references) {
-      if (!one.resolve(plan->proposal->after.reader()))
+      if (!one.resolve(plan->proposal->after.reader()) && !is_whole(one.kind->to) &&
+          !(one.is_target() && is_whole(slack::oncall::kScheduleKeys)))
         doubts_.emplace(one.path, one.path + ": there is no " + one.named().noun() + ' ' +
                                       slack::quote_typed(one.name));
     }
@@ -75,7 +76,11 @@ class OfflineCheck {
  private:
   bool may_be_stored(std::string_view family, const crdt::Error& error) {
     doubts_.emplace(error.message.substr(0, error.message.find(": ")), error.message);
-    return family.empty() || !whole_.contains(std::string(slack::oncall::section_of(family)));
+    return family.empty() || !is_whole(family);
+  }
+
+  [[nodiscard]] bool is_whole(std::string_view family) const {
+    return whole_.contains(slack::oncall::section_of(family));
   }
 
   void set_renames_aside(std::string_view family) {
@@ -123,9 +128,9 @@ void add_check(CLI::App& app, Action& action) {
   CLI::App* command =
       app.add_subcommand("check", "Check files for `muster apply`, without a cluster");
   command->add_option("path", options->path, kSettingsPathHelp)->required();
-  command->add_flag("--prune", options->prune,
-                    "Check for `muster apply --prune`: a section that the files have must define "
-                    "each name that they use");
+  command->add_flag(
+      "--prune", options->prune,
+      "Check for `muster apply --prune`: a section that the files have keeps no other entries");
   command->footer("The exit code is 2 if there is an error.\n\nExample:\n  muster check teams");
   command->callback([options, &action] { action = [options] { return run_check(*options); }; });
 }

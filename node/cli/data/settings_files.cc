@@ -80,7 +80,8 @@ crdt::Result<void> SettingsFiles::add(const std::string& file) {
   // What a merge key has copied has no line of its own.
   const auto claim = [&](const std::string& path, const std::string& parent) -> crdt::Result<void> {
     const Place place{names_.size() - 1, lines.contains(path) ? lines[path] : lines[parent]};
-    const auto [first, is_new] = places_.emplace(path, place);
+    const auto [first, is_new] = definitions_.emplace(path, place);
+    places_[path] = place;
     if (is_new) return {};
     return crdt::Error(crdt::concat(text_of(place), ": ", path, ": this is also defined in ",
                                     text_of(first->second)));

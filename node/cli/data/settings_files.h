@@ -41,7 +41,8 @@ class SettingsFiles {
 
   nlohmann::json merged_ = nlohmann::json::object();
   std::vector<std::string> names_;
-  std::map<std::string, Place, std::less<>> places_;  // By path.
+  std::map<std::string, Place> definitions_;          // Of entries, and of sections without any.
+  std::map<std::string, Place, std::less<>> places_;  // Of all values. Both are by path.
 };
 
 }  // namespace node::cli

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "slack/domain/oncall/past.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/home_zone.h"
 #include "slack/domain/people/local_time.h"
 
@@ -66,8 +67,12 @@ void WorkloadTable::add_shifts(const std::string& name) {
   oncall::Schedule schedule = present.value_or(oncall::Schedule());
   add_past(setup_, name, schedule);
   lacks_schedule = !present && schedule.past.empty() && !schedule_.empty();
-  for (const oncall::Shift& shift : shifts_by_person(
-           shifts_between(schedule, setup_.peer().utc_offset, range_.first, range_.second))) {
+  // Its layers can start earlier, in months that had ended without it.
+  const crdt::WallTime from =
+      std::max(range_.first, oncall::times_of(oncall::month_at(creation_of(setup_, name))).first);
+  if (from >= range_.second) return;
+  for (const oncall::Shift& shift :
+       shifts_by_person(shifts_between(schedule, setup_.peer().utc_offset, from, range_.second))) {
     Facts& facts = people_[shift.people.front()];
     if (facts.schedules.empty()) facts.zone_of_schedule = schedule.zone;
     facts.schedules.insert(name);
@@ -118,7 +123,10 @@ void WorkloadTable::add_row(const std::string& person) {
   if (!facts.label) {
     std::string zone = users::home_zone(setup_.people(), person);
     if (zone.empty()) zone = facts.zone_of_schedule.empty() ? "UTC" : facts.zone_of_schedule;
-    facts.label = {setup_.people().entry_of(person), setup_.label(person), std::move(zone)};
+    facts.label = {setup_.people().entry_of(person),
+                   setup_.label(person),
+                   std::move(zone),
+                   {std::from_range, oncall::Teams(setup_).with_member(person)}};
   }
   const LocalTimes& local = times_in(facts.label->zone);
   const auto is_at_night = [&](crdt::WallTime time) {

@@ -210,7 +210,9 @@ void ImpactScan::tally(Forecast was, const Forecast& is, bool is_at_once,
 // The configuration names the other policies of an alert.
 void ImpactScan::note_uses(const alerts::AlertRecord& record) {
   const auto note = [&](const EntryId& entry) {
-    if (proposal_.deleted.contains(entry)) uses_.push_back({entry, "firing alert"});
+    if (!proposal_.deleted.contains(entry)) return;
+    uses_.push_back({entry, "firing alert"});
+    if (is_public(record)) public_uses_.push_back(uses_.back());
   };
   const alerts::AlertConfig& config = before_.config();
   note({oncall::kServiceKeys, routing_of(record, config).service});

@@ -50,6 +50,7 @@ class ImpactScan {
   [[nodiscard]] std::size_t silenced_in_private() const { return silenced_in_private_; }
   // The firing alerts that depend on deleted entries.
   [[nodiscard]] const std::vector<oncall::StoredUse>& uses() const { return uses_; }
+  [[nodiscard]] const std::vector<oncall::StoredUse>& public_uses() const { return public_uses_; }
 
  private:
   struct Tally {
@@ -80,6 +81,7 @@ class ImpactScan {
   std::map<std::string, Forecast> unseen_heartbeats_;  // Before the change.
   std::map<std::string, bool> public_incidents_;
   std::vector<oncall::StoredUse> uses_;
+  std::vector<oncall::StoredUse> public_uses_;
 };
 
 }  // namespace slack::changes

@@ -122,15 +122,15 @@ DocumentWrites writes_for_people(OnCallSetup& before, OnCallSetup& after,
     };
   }
   if (reused.empty()) return writes;
-  for (const std::string& key : before.peer().document_keys(documents::kWorkload.prefix)) {
-    if (std::ranges::contains(reused, person_in_workload_key(key))) writes[key] = erase_workload;
-  }
+  // The report of a month that has ended stays as it is, under the former person's name.
+  const Month month = month_at(before.peer().now);
+  for (const std::string& id : reused) writes[workload_key(month, id)] = erase_workload;
   for (const std::string& key : before.peer().document_keys(documents::kSchedule.prefix)) {
-    writes[key] = [reused](crdt::Edit& edit) {
+    writes[key] = [reused, month](crdt::Edit& edit) {
       for (const std::string& id : reused) {
         erase_overrides_of(edit, id);
         erase_swaps_of(edit, id);
-        erase_past_of(edit, id);
+        erase_past_of(edit, id, times_of(month).first);
       }
     };
   }

@@ -18,6 +18,7 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::string_view kPastPath = "past";
+constexpr std::string_view kCreatedPath = "created";
 
 // It begins where the one before it ends.
 struct RecordedShift {
@@ -51,6 +52,26 @@ RecordedPast read_past(const crdt::Document& document) {
     past[std::string(path)] = unpack<RecordedPeriod>(furthest->value);
   });
   return past;
+}
+
+crdt::WallTime read_creation(const crdt::Document& document) {
+  std::optional<crdt::WallTime> first;
+  for (const crdt::Leaf& leaf : document.at(kCreatedPath))
+    first = std::min(first.value_or(crdt::WallTime::max()), unpack<crdt::WallTime>(leaf.value));
+  return first.value_or(crdt::WallTime());
+}
+
+// Takes the person at that position out of the time after the first `kept` microseconds.
+void erase_after(std::vector<RecordedShift>& shifts, std::uint64_t position, std::uint64_t kept) {
+  for (auto one = shifts.begin(); one != shifts.end(); ++one) {
+    if (kept > 0 && kept < one->micros) {
+      const RecordedShift first{kept, one->people};
+      one->micros -= kept;
+      one = shifts.insert(one, first);
+    }
+    if (kept == 0) std::erase(one->people, position);
+    kept -= std::min(kept, one->micros);
+  }
 }
 
 // Has "" too, if there is any past.
@@ -127,6 +148,11 @@ void add_past(OnCallSetup& setup, const std::string& name, Schedule& schedule) {
   }
 }
 
+crdt::WallTime creation_of(OnCallSetup& setup, const std::string& name) {
+  return *users::decoded_document<&read_creation>(setup.reader(),
+                                                  schedule_key(setup.reader(), name));
+}
+
 std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::string& user) {
   const auto ids = user.empty() ? std::set{user} : setup.people().ids_of(user);
   std::set<std::string> candidates;
@@ -149,7 +175,8 @@ std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::stri
 std::function<void(crdt::Edit&)> past_record(OnCallSetup& setup, const std::string& name) {
   const auto past = stored_past(setup, name);
   const std::optional<Schedule> present = setup.schedule(name);
-  if (!present && past->empty()) return nullptr;
+  if (!present && past->empty() && !setup.incomplete())
+    return [now = setup.peer().now](crdt::Edit& edit) { edit.write(kCreatedPath, pack(now)); };
   Schedule schedule = present.value_or(Schedule());
   add_past(setup, name, schedule);
   if (setup.incomplete()) return nullptr;
@@ -205,11 +232,17 @@ void record_past_of(FeatureContext& context, const std::string& user) {
   for (const std::string& name : schedules_naming(setup, user)) record_past(context, name);
 }
 
-void erase_past_of(crdt::Edit& edit, const std::string& person) {
+void erase_past_of(crdt::Edit& edit, const std::string& person, crdt::WallTime since) {
   for (auto& [path, period] : read_past(edit.document())) {
-    if (!std::ranges::contains(period.people, person)) continue;
-    std::ranges::replace(period.people, person, std::string());
-    edit.write(path, pack(period));
+    if (period.end <= since || !std::ranges::contains(period.people, person)) continue;
+    const auto position = static_cast<std::uint64_t>(std::ranges::find(period.people, person) -
+                                                     period.people.begin());
+    const auto kept =
+        static_cast<std::uint64_t>((std::max(since, period.start) - period.start).count());
+    erase_after(period.shifts, position, kept);
+    erase_after(period.shifts_of_next, position, kept);
+    if (std::string bytes = pack(period); bytes.size() <= crdt::kValueBytesMax)
+      edit.write(path, std::move(bytes));
   }
 }
 

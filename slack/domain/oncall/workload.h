@@ -57,8 +57,9 @@ struct WorkloadLabel {
   std::string entry;
   std::string name;
   std::string zone;
+  std::vector<std::string> teams;
 
-  static auto fields(auto& self) { return std::tie(self.entry, self.name, self.zone); }
+  static auto fields(auto& self) { return std::tie(self.entry, self.name, self.zone, self.teams); }
 };
 
 struct Workload {

@@ -17,7 +17,7 @@ using incident::EventType;
 constexpr std::string_view kWorkloadOwnerKey = "workload";
 constexpr std::string_view kBackFilledRow = "workload";
 constexpr std::chrono::minutes kIncidentChangesCollect{5};  // Each look reads the whole timeline.
-constexpr std::chrono::minutes kFirstUpkeepAfter{1};        // The peer hears what it has missed.
+constexpr std::chrono::minutes kFirstUpkeepAfter{5};  // A peer that starts has more urgent work.
 constexpr std::chrono::hours kClockLookEvery{6};
 constexpr std::size_t kStintsMax = 500;  // They fit into a value.
 constexpr std::size_t kIncidentWeight = 25;
@@ -74,6 +74,7 @@ bool WorkloadRecorder::changed(const work::Change& change) {
 
 void WorkloadRecorder::catch_up(work::Steps& steps) {
   if (context_.read_only()) return;
+  if (index_.is_complete()) plan_back_fill(steps);
   for (const auto& [key, item] : incidents_.items())
     steps.then([this, key, others = item.state] { record(key, others); }, kIncidentWeight);
 }
@@ -112,9 +113,9 @@ void WorkloadRecorder::record(const std::string& key, std::set<std::string> othe
 }
 
 // The record lacks what has happened before the upgrade from a release that did not keep it.
-void WorkloadRecorder::plan_back_fill() {
+void WorkloadRecorder::plan_back_fill(work::Steps& steps) {
   if (const auto mark = context_.local_rows().get(kBackFilledRow); mark && *mark) return;
-  upkeep_.repeat([this, position = std::string()]() mutable {
+  steps.repeat([this, position = std::string()]() mutable {
     const auto rows = index_.read(position, kRowsPerBackFill);
     for (const auto& [key, row] : rows) {
       position = key;
@@ -126,11 +127,11 @@ void WorkloadRecorder::plan_back_fill() {
     }
     return rows.size() < kRowsPerBackFill;
   });
-  upkeep_.nest([this](work::Steps& inner) {
+  steps.nest([this](work::Steps& inner) {
     for (std::string& key : context_.document_keys(documents::kIncident.prefix, {}, SIZE_MAX))
       inner.then([this, key = std::move(key)] { record(key, {}); }, kIncidentWeight);
   });
-  upkeep_.then([this] { context_.local_rows().put(kBackFilledRow, ""); });
+  steps.then([this] { context_.local_rows().put(kBackFilledRow, ""); });
 }
 
 // That carries an open stint into a new month, and ends one whose incident has been purged.
@@ -176,9 +177,12 @@ void WorkloadRecorder::plan_day(oncall::Month month) {
     upkeep_.for_each([=, this] { return oncall::workload_keys(context_, one); },
                      std::bind_front(&WorkloadRecorder::revisit_open_stints, this));
   }
-  upkeep_.nest([=, this](work::Steps& inner) {
-    if (!oncall::is_closed(context_, ended)) plan_closing(inner, ended);
-  });
+  for (oncall::Month one = ended; one >= month - oncall::kWorkloadKept;
+       one -= std::chrono::months(1)) {
+    upkeep_.nest([=, this](work::Steps& inner) {
+      if (!oncall::is_closed(context_, one)) plan_closing(inner, one);
+    });
+  }
 }
 
 std::optional<crdt::Instant> WorkloadRecorder::tick() {
@@ -187,7 +191,7 @@ std::optional<crdt::Instant> WorkloadRecorder::tick() {
   if (now >= look_at_) {
     const auto time = context_.cluster_time().time_since_epoch();
     const auto day = std::chrono::floor<std::chrono::days>(time);
-    if (!std::exchange(has_looked_back_, true)) plan_back_fill();
+    plan_back_fill(upkeep_);
     if (std::exchange(day_, day) != day) plan_day(oncall::month_at(crdt::WallTime(time)));
     const auto until_midnight =
         std::chrono::ceil<std::chrono::seconds>(day + std::chrono::days(1) - time);

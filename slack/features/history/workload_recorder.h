@@ -35,7 +35,7 @@ class WorkloadRecorder final : public work::Worker {
   [[nodiscard]] std::chrono::seconds wait_for_owner() const;
   // `others` may have stints in the incident, although its history does not name them.
   void record(const std::string& key, std::set<std::string> others);
-  void plan_back_fill();
+  void plan_back_fill(work::Steps& steps);
   void plan_day(oncall::Month month);
   void revisit_open_stints(const std::string& key);
   void plan_closing(work::Steps& steps, oncall::Month month);
@@ -45,7 +45,6 @@ class WorkloadRecorder final : public work::Worker {
   work::Queue<std::string, std::set<std::string>> incidents_;  // By key, with their `others`.
   work::Steps upkeep_;
   bool has_upkeep_ = false;
-  bool has_looked_back_ = false;
   crdt::Instant look_at_;
   std::chrono::days day_{};  // Of the latest upkeep.
 };

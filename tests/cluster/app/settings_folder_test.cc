@@ -37,13 +37,22 @@ struct SettingsFolder : testing::Test {
 };
 
 TEST_F(SettingsFolder, CheckReadsEveryFileAndSaysWhatItCannotCheck) {
-  EXPECT_THAT(check(0, {"--prune"}), AllOf(HasSubstr("no error in 3 files"),
-                                           HasSubstr("Not checked"), Not(HasSubstr("cannot send"))));
+  EXPECT_THAT(check(0, {"--prune"}),
+              AllOf(HasSubstr("no error in 3 files"), HasSubstr("Not checked"),
+                    Not(HasSubstr("cannot send"))));
   write("web.yaml", "teams:\n  web:\n    members: [anne, Cy Lee]\n  app: {renamed_from: mobile}\n");
   EXPECT_THAT(check(0), AllOf(HasSubstr("web.yaml: line 3: $.teams.web.members[0]: "),
                               HasSubstr("did you mean ann"), HasSubstr("Cy Lee"),
                               HasSubstr("line 4: $.teams.app.renamed_from")));
   EXPECT_THAT(check(2, {"--prune"}), HasSubstr("web.yaml: line 3: $.teams.web.members[0]: "));
+}
+
+TEST_F(SettingsFolder, CheckWarnsOfAnEntryThatPruningWouldLeaveMissing) {
+  write("web.yaml", "schedules: {}\npolicies: {web: {steps: [{notify: [{schedule: nope}]}]}}");
+  EXPECT_THAT(check(0), HasSubstr("The cluster must have these names"));
+  EXPECT_THAT(check(0, {"--prune"}),
+              AllOf(HasSubstr("Warning: The policy web names the schedule nope"),
+                    Not(HasSubstr("must have"))));
 }
 
 TEST_F(SettingsFolder, AnErrorNamesTheFileAndTheLine) {

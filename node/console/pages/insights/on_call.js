@@ -23,11 +23,11 @@ const MONTH_NAME = new Intl.DateTimeFormat(undefined, {
 });
 /** @type {[Exclude<keyof Row, "person">, string][]} */
 const COLUMNS = [
-  ["hours", "Hours on call"],
-  ["night_hours", "Night hours"],
-  ["weekend_hours", "Weekend hours"],
+  ["hours", "Hours"],
+  ["night_hours", "At night"],
+  ["weekend_hours", "Weekends"],
   ["pages", "Pages"],
-  ["night_pages", "Pages at night"],
+  ["night_pages", "Night pages"],
   ["incident_hours", "Hours in incidents"],
 ];
 
@@ -86,11 +86,11 @@ export function onCallReportPage(signal, query) {
 
   const csvUrl = () => apiUrl("/on-call/report", { month, team: team.value, format: "csv" });
   const view = () => [
-    pageHead(
-      "On-call report",
-      "What on-call has cost each person.",
-      team.view(() => report.load()),
+    pageHead("On-call report", "What on-call has cost each person."),
+    h(
+      "div.row",
       select(months, month, setMonth, { "aria-label": "Month" }),
+      team.view(() => report.load()),
       h("a.button", { href: csvUrl(), download: "" }, "Download CSV"),
     ),
     loaded(report, reportView),

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <format>
 #include <memory>
-#include <optional>
-#include <set>
 #include <utility>
 
 #include "slack/base/text/ascii.h"
@@ -24,7 +22,7 @@ namespace {
 struct WorkloadQuery {
   Interval range;
   std::string schedule{};
-  std::optional<std::set<std::string>> members{};
+  std::string team{};
   bool is_csv = false;
 };
 
@@ -60,14 +58,11 @@ crdt::Result<WorkloadQuery> workload_query_in(const OnCallRequest& call,
     return crdt::Error(R"(format: expected "json" or "csv")");
   const auto schedule = entry_key(call.context, kScheduleKeys, form.at("schedule"));
   if (!schedule) return crdt::Error("schedule: " + schedule.error().message);
-  WorkloadQuery query{*range, *schedule, std::nullopt, format == "csv"};
-  const auto name = entry_key(call.context, kTeamKeys, form.at("team"));
-  if (!name) return crdt::Error("team: " + name.error().message);
-  if (name->empty()) return query;
-  const auto team = Teams(call.setup).find(*name);
-  if (!team) return crdt::Error("team: there is no team " + quote_typed(*name));
-  query.members = team->members;
-  return query;
+  const auto team = entry_key(call.context, kTeamKeys, form.at("team"));
+  if (!team) return crdt::Error("team: " + team.error().message);
+  if (!team->empty() && !Teams(call.setup).find(*team))
+    return crdt::Error("team: there is no team " + quote_typed(*team));
+  return WorkloadQuery{*range, *schedule, *team, format == "csv"};
 }
 
 // With two decimals.
@@ -116,8 +111,12 @@ class WorkloadReport final : public SetupReport {
     if (table_.lacks_schedule)
       return error_response(404, "there is no schedule " + quote_typed(query_.schedule));
     if (setup.incomplete()) return error_response(503, kRepairingSchedule);
-    std::erase_if(table_.rows, [this](const alerts::WorkloadRow& row) {
-      return query_.members && !query_.members->contains(row.person);
+    const auto present = [this](const std::string& team) {
+      return present_name(setup.reader(), kTeamKeys, team);
+    };
+    std::erase_if(table_.rows, [&](const alerts::WorkloadRow& row) {
+      return !query_.team.empty() &&
+             !std::ranges::contains(row.label.teams, present(query_.team), present);
     });
     const std::string from = timestamp_text(query_.range.first);
     if (query_.is_csv) {

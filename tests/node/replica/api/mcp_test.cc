@@ -43,6 +43,7 @@ TEST_F(Agent, WorksOnAnIncidentThroughAnyPeerAndARetryCountsOnce) {
   }
   EXPECT_THAT(use("list_tasks", {{"assignee", "U2"}})["tasks"], SizeIs(1));
   EXPECT_EQ(use("finish_task", {{"incident", id}, {"task", 1}}, 1)["task"]["status"], "done");
+  EXPECT_EQ(use("finish_task", {{"incident", id}, {"task", "#1"}})["task"]["status"], "done");
   EXPECT_THAT(use("get_incident", {{"incident", id}}, 2)["tasks"], SizeIs(1));
   const json timeline = use("get_timeline", {{"incident", id}})["timeline"];
   const auto is_note = [](const json& one) { return one.dump().contains("The pool is full"); };
@@ -55,6 +56,8 @@ TEST_F(Agent, SaysWhoIsOnCallAndWhySomeoneWasPaged) {
       {"start": "2020-01-06T09:00", "period": "1 week", "participants": ["U3"]}]}}})"));
   EXPECT_EQ(use("who_is_on_call", nullptr)["schedules"][0]["on_call"], json({"Cy"}));
   EXPECT_EQ(use("who_is_on_call", {{"name", " Shop"}})["steps"][1]["people"], json({"Bob"}));
+  EXPECT_EQ(use("who_is_on_call", {{"name", "sho"}})["policy"], "checkout");
+  EXPECT_THAT(use("who_is_on_call", {{"name", "nope"}}).value("error", ""), HasSubstr("nope"));
   team.trigger("disk", "critical");
   team.wait(70s);
   const json why = use("why_paged", {{"person", "U2"}}, 1);

@@ -32,6 +32,17 @@ TEST(Planner, PreviewsWhatAnOperatorWouldGetAndStoresNothing) {
   EXPECT_EQ(team.read("//config")["keys"], before["keys"]);
 }
 
+TEST(Planner, LearnsNothingOfPrivateAlerts) {
+  Shop team;
+  team.apply(json::parse(R"({"alerts": {"rules": [{"private": true, "lead": "U1"}]}})"));
+  team.trigger("breach", "critical");
+  const json file{{"services", {{"shop", nullptr}}}};
+  const std::string target = "/configuration?dry_run=true";
+  EXPECT_THAT(team.write("POST", target, file).dump(), HasSubstr("1 firing alert"));
+  EXPECT_THAT(team.write("POST", target, file, {team.grant("ci", "planner")}).dump(),
+              AllOf(Not(HasSubstr("firing alert")), Not(HasSubstr("urgent alert"))));
+}
+
 TEST(Scribe, ReadsNoContactOrSecretOnAnyRoute) {
   Shop team(kPrivateSetup);
   team.fault = [](const Request& request) {

@@ -1,5 +1,6 @@
 // The on-call report: what it counts, and that a month stays as it has ended.
 #include "slack/domain/oncall/workload.h"
+#include "crdt/repository/repository.h"
 #include "slack/base/text/calendar.h"
 #include "tests/node/replica/services/shop.h"
 
@@ -22,12 +23,12 @@ struct OnCallReport : testing::Test {
 
   void go_to(std::chrono::hours after_start) {
     team.stop_until(slack::oncall::times_of(month).first + after_start);
-    team.wait(90s);
+    team.wait(10s);
   }
 
   void end_month() {
-    team.stop_until(slack::oncall::times_of(month).second - 2min);
-    team.wait(3min);
+    team.stop_until(slack::oncall::times_of(month).second - 6min);
+    team.wait(7min);
   }
 
   json report(const api::Via& via = {}) {
@@ -114,11 +115,58 @@ TEST_F(OnCallReport, StaysTheSameAfterItsMonthWhateverChanges) {
   EXPECT_EQ(report({.peer = 1}), ended);
 }
 
+TEST_F(OnCallReport, NewSchedulesTeamsAndHandlesLeaveAnEndedMonthAlone) {
+  const json dee =
+      json::parse(R"({"people": {"dee": {"name": "Dee"}}, "teams": {"pay": {"members": ["dee"]}},
+      "schedules": {"late": {"layers": [{"start": "2020-01-06T09:00", "period": "1 week",
+                                         "participants": ["dee"]}]}}})");
+  team.apply(dee);
+  end_month();
+  const json ended = report();
+  const std::string of_team = "/on-call/report?team=pay&month=" + month_text(month);
+  const json in_team = team.read(of_team)["people"];
+  ASSERT_THAT(in_team, SizeIs(1));
+
+  team.stop_until(team.now() + 48h);
+  team.apply(json::parse(R"({"people": {"dee": null}, "teams": {"pay": {"members": ["U1"]}},
+      "schedules": {"late": null, "new": {"layers": [{"start": "2020-01-06T09:00",
+                                          "period": "1 week", "participants": ["U3"]}]}}})"));
+  team.apply({{"people", {{"dee", {{"name", "Another Dee"}}}}}});
+  EXPECT_EQ(report(), ended);
+  EXPECT_EQ(team.read(of_team)["people"], in_team);
+  month += std::chrono::months(1);
+  EXPECT_FALSE(row_of("P-dee").contains("hours"));
+  EXPECT_GT(row_of("U3")["hours"], 600);
+}
+
+TEST_F(OnCallReport, GetsThePagesThatAnEarlierReleaseDidNotRecord) {
+  page_ann("disk");
+  team.wait(70s);
+  team.cluster.crash(0);
+  crdt::Repository repository({}, node::origin_of);
+  repository.use(team.cluster.store(0).begin());
+  ASSERT_TRUE(repository.open());
+  const crdt::ReplicaId self{team.cluster.rng().next()};
+  repository.begin_epoch(self);
+  const std::string key = slack::oncall::workload_key(month, "U1");
+  const crdt::Document document = repository.copy_of(key).value();
+  ASSERT_THAT(slack::oncall::read_workload(document).pages, SizeIs(1));
+  crdt::Edit edit(document, self, {crdt::request_id_of({key}), "earlier"},
+                  {team.now().time_since_epoch().count()});
+  slack::oncall::erase_workload(edit);
+  ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
+  ASSERT_TRUE(team.cluster.store(0).commit());
+  team.cluster.start(0);
+  team.wait(10s);
+  EXPECT_EQ(row_of("U1")["pages"], 1);
+}
+
 TEST_F(OnCallReport, APurgedIncidentDoesNotCountForEver) {
   team.ir("declare Checkout is down", "U2");
   team.wait(6min);
   team.write("POST", "//forget", {{"channel", "T1/C1"}});
   go_to(48h);
+  team.wait(6min);
   go_to(96h);
   EXPECT_LT(row_of("U2")["incident_hours"], 13);
 }
