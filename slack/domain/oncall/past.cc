@@ -54,11 +54,16 @@ RecordedPast read_past(const crdt::Document& document) {
   return past;
 }
 
-crdt::WallTime read_creation(const crdt::Document& document) {
+struct StoredPast {
+  RecordedPast periods;
+  crdt::WallTime created{};
+};
+
+StoredPast read_stored_past(const crdt::Document& document) {
   std::optional<crdt::WallTime> first;
   for (const crdt::Leaf& leaf : document.at(kCreatedPath))
     first = std::min(first.value_or(crdt::WallTime::max()), unpack<crdt::WallTime>(leaf.value));
-  return first.value_or(crdt::WallTime());
+  return {read_past(document), first.value_or(crdt::WallTime())};
 }
 
 // Takes the person at that position out of the time after the first `kept` microseconds.
@@ -84,8 +89,9 @@ std::vector<std::string> people_in_past(const crdt::Document& document) {
   return people;
 }
 
-std::shared_ptr<const RecordedPast> stored_past(OnCallSetup& setup, const std::string& name) {
-  return users::decoded_document<&read_past>(setup.reader(), schedule_key(setup.reader(), name));
+std::shared_ptr<const StoredPast> stored_past(OnCallSetup& setup, const std::string& name) {
+  return users::decoded_document<&read_stored_past>(setup.reader(),
+                                                    schedule_key(setup.reader(), name));
 }
 
 // A peer whose clock was ahead may have recorded times that are still to come. Those are left out.
@@ -136,7 +142,7 @@ std::string packed_period(Schedule& schedule, const ZoneLookup& zones, Interval 
 
 void add_past(OnCallSetup& setup, const std::string& name, Schedule& schedule) {
   const auto past = stored_past(setup, name);
-  for (const RecordedPeriod& period : std::views::values(*past)) {
+  for (const RecordedPeriod& period : std::views::values(past->periods)) {
     People ids = period.people;
     for (std::string& user : ids) {
       if (!user.empty()) user = setup.people().id_of(user);
@@ -149,8 +155,7 @@ void add_past(OnCallSetup& setup, const std::string& name, Schedule& schedule) {
 }
 
 crdt::WallTime creation_of(OnCallSetup& setup, const std::string& name) {
-  return *users::decoded_document<&read_creation>(setup.reader(),
-                                                  schedule_key(setup.reader(), name));
+  return stored_past(setup, name)->created;
 }
 
 std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::string& user) {
@@ -166,7 +171,7 @@ std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::stri
   std::vector<std::string> names;
   for (const std::string& first : candidates) {
     const auto past = stored_past(setup, first);
-    if (std::ranges::any_of(std::views::values(*past), is_wanted))
+    if (std::ranges::any_of(std::views::values(past->periods), is_wanted))
       names.push_back(present_name(setup.reader(), kScheduleKeys, first));
   }
   return names;
@@ -175,7 +180,7 @@ std::vector<std::string> schedules_with_past(OnCallSetup& setup, const std::stri
 std::function<void(crdt::Edit&)> past_record(OnCallSetup& setup, const std::string& name) {
   const auto past = stored_past(setup, name);
   const std::optional<Schedule> present = setup.schedule(name);
-  if (!present && past->empty() && !setup.incomplete())
+  if (!present && past->periods.empty() && !setup.incomplete())
     return [now = setup.peer().now](crdt::Edit& edit) { edit.write(kCreatedPath, pack(now)); };
   Schedule schedule = present.value_or(Schedule());
   add_past(setup, name, schedule);
@@ -184,14 +189,15 @@ std::function<void(crdt::Edit&)> past_record(OnCallSetup& setup, const std::stri
   const std::int64_t last = now.time_since_epoch() / kPastPeriod;
   const std::int64_t first = std::max<std::int64_t>(last - kPastPeriodsKept, 0);
   std::map<std::string, std::string> values;  // By path. "" removes it.
-  for (const auto& [path, period] : *past) {
+  for (const auto& [path, period] : past->periods) {
     if (period.start < crdt::WallTime(first * kPastPeriod)) values[path] = "";
   }
   for (std::int64_t number = first; number <= last; ++number) {
     const crdt::WallTime start(number * kPastPeriod);
     const crdt::WallTime end = std::min<crdt::WallTime>(start + kPastPeriod, now);
     const std::string path = crdt::child_path(kPastPath, std::to_string(number));
-    if (const auto known = past->find(path); known == past->end() || known->second.end < end)
+    if (const auto known = past->periods.find(path);
+        known == past->periods.end() || known->second.end < end)
       values[path] = packed_period(schedule, setup.peer().utc_offset, {start, end});
   }
   return [values = std::move(values)](crdt::Edit& edit) {

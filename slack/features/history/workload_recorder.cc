@@ -16,7 +16,7 @@ using incident::EventType;
 
 constexpr std::string_view kWorkloadOwnerKey = "workload";
 constexpr std::string_view kBackFilledRow = "workload";
-constexpr std::chrono::minutes kIncidentChangesCollect{5};  // Each look reads the whole timeline.
+constexpr std::chrono::minutes kIncidentChangesCollect{2};  // Each look reads the whole timeline.
 constexpr std::chrono::minutes kFirstUpkeepAfter{5};  // A peer that starts has more urgent work.
 constexpr std::chrono::hours kClockLookEvery{6};
 constexpr std::size_t kStintsMax = 500;  // They fit into a value.
@@ -53,10 +53,7 @@ std::optional<std::map<std::string, oncall::Stints>> stints_in(const incident::H
 }  // namespace
 
 WorkloadRecorder::WorkloadRecorder(FeatureContext& context, FiringIndex& index)
-    : context_(context),
-      index_(index),
-      incidents_(context, {.items_per_pass = 2, .rests = true}),
-      look_at_(context.now().steady + kFirstUpkeepAfter) {}
+    : context_(context), index_(index), incidents_(context, {.items_per_pass = 2, .rests = true}) {}
 
 std::chrono::seconds WorkloadRecorder::wait_for_owner() const {
   return context_.owns(kWorkloadOwnerKey) ? std::chrono::seconds(0) : work::kOwnerWait;
@@ -187,7 +184,8 @@ void WorkloadRecorder::plan_day(oncall::Month month) {
 
 std::optional<crdt::Instant> WorkloadRecorder::tick() {
   const crdt::Instant now = context_.now().steady;
-  if (now >= look_at_ && !index_.is_complete()) look_at_ = now + kFirstUpkeepAfter;
+  if (look_at_ == crdt::Instant::min() || (now >= look_at_ && !index_.is_complete()))
+    look_at_ = now + kFirstUpkeepAfter;
   if (now >= look_at_) {
     const auto time = context_.cluster_time().time_since_epoch();
     const auto day = std::chrono::floor<std::chrono::days>(time);

@@ -45,8 +45,8 @@ class WorkloadRecorder final : public work::Worker {
   work::Queue<std::string, std::set<std::string>> incidents_;  // By key, with their `others`.
   work::Steps upkeep_;
   bool has_upkeep_ = false;
-  crdt::Instant look_at_;
-  std::chrono::days day_{};  // Of the latest upkeep.
+  crdt::Instant look_at_ = crdt::Instant::min();  // Until the first tick.
+  std::chrono::days day_{};                       // Of the latest upkeep.
 };
 
 }  // namespace slack::history
